@@ -34,7 +34,7 @@ class DataRiskRemarksTest {
             new Snapshot(Scene.AT.minusSeconds(600), "/snapshots/old.db", 20_512, "ab".repeat(32), 40);
 
     private static List<String> risksOf(Plan plan) {
-        return plan.typedRemarks().wordsOfKind(Remark.Kind.DATA_RISK).toList();
+        return plan.remarks().wordsOfKind(Remark.Kind.DATA_RISK).toList();
     }
 
     private static List<String> risksOf(Runbook runbook, String line, Scene scene) {

@@ -88,7 +88,7 @@ class SecondGenerationTest {
                         || action instanceof Action.Promote);
         assertThat(PlanText.of(plan))
                 .doesNotContain("endpoint health", "endpoint status", "--endpoints", "--peer-urls", "snapshot save");
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark -> remark.contains("etcd 2.3.8 has no snapshots")
                         || remark.contains("etcd 2.3.8, so I check health"));
     }

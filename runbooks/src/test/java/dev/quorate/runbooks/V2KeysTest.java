@@ -115,7 +115,8 @@ class V2KeysTest {
                     .contains("start member 10.0.1.2")
                     .doesNotContain("lost data", "lacks");
             var card = bot.card("alice", "replace member 10.0.1.2 because it is time");
-            assertThat(String.join(" ", card.request().plan().remarks())).contains("the cluster has all of its writes");
+            assertThat(String.join(" ", card.request().plan().remarkTexts()))
+                    .contains("the cluster has all of its writes");
             bot.approve(card);
             assertThat(bot.outcome().text()).startsWith("done: ").contains("Hidden keys were not compared.");
         }
@@ -176,7 +177,7 @@ class V2KeysTest {
     void a_lone_member_without_learners_grows_back(String version) throws InterruptedException {
         try (var bot = new TestBot(new Size(1, 0, 2), version)) {
             var card = bot.card("alice", "add members 10.0.1.2,10.0.1.3 because it is time");
-            assertThat(card.request().plan().remarks())
+            assertThat(card.request().plan().remarkTexts())
                     .anyMatch(
                             remark -> remark.startsWith("WARNING: The cluster has no quorum from the moment 10.0.1.2"));
             bot.approve(card);

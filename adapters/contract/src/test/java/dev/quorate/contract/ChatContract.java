@@ -17,6 +17,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -161,7 +162,7 @@ public abstract class ChatContract {
                 new Fingerprint(new TreeMap<>()),
                 new Arithmetic(List.of()),
                 List.of(),
-                List.of(),
+                Remarks.NONE,
                 List.of(step));
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         return Request.of(plan, rule, POSTED, Origin.UNKNOWN);

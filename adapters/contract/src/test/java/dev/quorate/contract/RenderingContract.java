@@ -25,6 +25,7 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -174,7 +175,7 @@ public abstract class RenderingContract<M> {
                 asked.fingerprint(),
                 asked.start(),
                 asked.focus(),
-                List.of(hostile.get()),
+                Remarks.notes(List.of(hostile.get())),
                 asked.steps());
         var rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false, false);
         var votes = List.<Vote>of(

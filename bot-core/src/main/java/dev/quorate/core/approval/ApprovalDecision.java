@@ -63,7 +63,7 @@ public sealed interface ApprovalDecision {
                         .filter(why -> !why.isBlank())
                         .findFirst())
                 .or(() -> request.plan()
-                        .typedRemarks()
+                        .remarks()
                         .wordsOfKind(Remark.Kind.ADVISED)
                         .findFirst());
     }

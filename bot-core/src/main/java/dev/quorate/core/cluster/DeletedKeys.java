@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// - `revision`: 0 for the undo of a run, whose keys are of no one revision
 /// - `origin`: where they were read, such as `my change log`
 /// - `isOnlyInHistory`: the next compaction may destroy them
-/// - `warnings`: remarks for the card on how that may differ from what was asked for
+/// - `caveats`: remarks for the card on how that may differ from what was asked for
 /// - `kubernetes`: empty unless some of the keys are objects of Kubernetes
 /// - `at`: when the cluster had that revision, if that is known
 /// - `reverted`: empty for `restore keys`
@@ -20,7 +20,7 @@ public record DeletedKeys(
         long revision,
         String origin,
         boolean isOnlyInHistory,
-        List<String> warnings,
+        List<Caveat> caveats,
         Copy copy,
         LeftOut leftOut,
         Optional<Kubernetes> kubernetes,
@@ -31,7 +31,7 @@ public record DeletedKeys(
     public static final int MAX_KEYS = 200_000;
 
     public DeletedKeys {
-        warnings = List.copyOf(warnings);
+        caveats = List.copyOf(caveats);
     }
 
     /// For `restore keys`, from a revision whose time is unknown.
@@ -40,7 +40,7 @@ public record DeletedKeys(
             long revision,
             String origin,
             boolean isOnlyInHistory,
-            List<String> warnings,
+            List<Caveat> caveats,
             Copy copy,
             LeftOut leftOut,
             Optional<Kubernetes> kubernetes) {
@@ -49,7 +49,7 @@ public record DeletedKeys(
                 revision,
                 origin,
                 isOnlyInHistory,
-                warnings,
+                caveats,
                 copy,
                 leftOut,
                 kubernetes,
@@ -57,10 +57,21 @@ public record DeletedKeys(
                 Optional.empty());
     }
 
-    public DeletedKeys withWarning(String warning) {
-        var all = Stream.concat(Stream.of(warning), warnings.stream()).toList();
+    public DeletedKeys withCaveat(Caveat caveat) {
+        var all = Stream.concat(Stream.of(caveat), caveats.stream()).toList();
         return new DeletedKeys(
                 pattern, revision, origin, isOnlyInHistory, all, copy, leftOut, kubernetes, at, reverted);
+    }
+
+    /// A remark for the card. It is no `Remark`, because an observation does not depend on plans.
+    public record Caveat(boolean isWarning, String words) {
+        public static Caveat note(String words) {
+            return new Caveat(false, words);
+        }
+
+        public static Caveat warning(String words) {
+            return new Caveat(true, words);
+        }
     }
 
     /// What it takes to undo the changes up to the revision `last`. The first three counts are the keys

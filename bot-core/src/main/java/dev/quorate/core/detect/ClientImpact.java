@@ -91,7 +91,7 @@ public record ClientImpact(Clients clients, Interruption interruption, Rollback 
 
     /// Returns what is left to do for the clients when this plan has rebuilt the cluster.
     public static List<String> listFollowUps(Plan plan) {
-        var remarks = plan.typedRemarks();
+        var remarks = plan.remarks();
         var work = new ArrayList<String>();
         var isRebuilt = plan.makesItAnew() || plan.survivor().isPresent();
         if (isRebuilt && remarks.has(Remark.Kind.KUBERNETES)) {

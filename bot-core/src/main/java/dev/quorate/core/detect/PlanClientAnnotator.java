@@ -27,14 +27,14 @@ public record PlanClientAnnotator(Plan plan, ClusterState seen) {
         }
         var impact = new ClientImpact(clients, findInterruption(), findRollback());
         return plan.withMoreRemarks(impact.remarks().stream()
-                .filter(remark -> !plan.typedRemarks().has(remark.kind()))
+                .filter(remark -> !plan.remarks().has(remark.kind()))
                 .map(remark -> remark.kind() == Remark.Kind.PATRONI ? warnOfBoundUnits(remark, impact) : remark)
                 .toList());
     }
 
     /// For somebody who asks, also about a plan that has no card yet, or whose clients are not known.
     public List<String> describe(boolean namesClients) {
-        var remarks = annotate().typedRemarks();
+        var remarks = annotate().remarks();
         var rows = Stream.of(Remark.Kind.PATRONI, Remark.Kind.KUBERNETES)
                 .flatMap(remarks::ofKind)
                 .map(Remark::text)

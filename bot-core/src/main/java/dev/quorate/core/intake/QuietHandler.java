@@ -24,6 +24,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -256,7 +257,7 @@ public record QuietHandler(
                 new Fingerprint(new TreeMap<>()),
                 new Arithmetic(List.of()),
                 List.of(),
-                List.of(),
+                Remarks.NONE,
                 List.of(step));
     }
 }

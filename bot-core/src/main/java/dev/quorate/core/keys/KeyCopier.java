@@ -148,14 +148,14 @@ final class KeyCopier {
             long existing,
             Optional<DeletedKeys.Reverted> reverted)
             throws IOException {
-        var warnings = Stream.concat(past.warnings().stream(), objects.readWarnings().stream())
+        var caveats = Stream.concat(past.caveats().stream(), objects.readCaveats().stream())
                 .toList();
         var found = new DeletedKeys(
                 pattern,
                 past.revision(),
                 past.origin(),
                 past.source() instanceof HistoryKeySource,
-                warnings,
+                caveats,
                 selected.copy(),
                 new DeletedKeys.LeftOut(existing, leased, terminating, tooLarge, selected.unsafeObjects()),
                 objects.readFacts(),

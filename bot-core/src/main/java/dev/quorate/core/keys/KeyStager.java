@@ -2,6 +2,7 @@ package dev.quorate.core.keys;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.KubernetesValue;
@@ -75,9 +76,9 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
             return stage(
                     request,
                     before,
-                    after.withWarnings(
-                            List.of("WARNING: etcd has compacted these changes. My copy has only those that the same"
-                                    + " request found earlier.")));
+                    after.withCaveats(List.of(
+                            Caveat.warning("etcd has compacted these changes. My copy has only those that the same"
+                                    + " request found earlier."))));
         }
     }
 
@@ -126,7 +127,7 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
         var selection = container.orElse(KeySelection.of(meant));
         try (var file = new KeyFileWriter(kept.folder(), cancel)) {
             return new ChangedKeyCollector(request, selection, new KeyCopier(selection, etcd, file, at))
-                    .copy(meant, before.withWarnings(after.warnings()), after, now);
+                    .copy(meant, before.withCaveats(after.caveats()), after, now);
         }
     }
 
@@ -173,16 +174,16 @@ public record KeyStager(PastKeys.Finder past, KeyValueReader etcd, KeptKeys kept
         if (value.isTerminating()) {
             return new TooLate(named.get());
         }
-        var warnings = new ArrayList<String>();
+        var caveats = new ArrayList<Caveat>();
         if (later.isPresent()) {
-            warnings.add("It was terminating at the moment that you named, so I went back to before that.");
+            caveats.add(Caveat.note("It was terminating at the moment that you named, so I went back to before that."));
         }
         if (value.isEncrypted()) {
-            warnings.add(
-                    "WARNING: " + pattern + " is encrypted, so I cannot see whether it was terminating at revision "
-                            + keys.revision() + ". If it was, Kubernetes deletes it again.");
+            caveats.add(
+                    Caveat.warning(pattern + " is encrypted, so I cannot see whether it was terminating at revision "
+                            + keys.revision() + ". If it was, Kubernetes deletes it again."));
         }
-        return copy(pattern, namespace.get(), keys.withWarnings(warnings));
+        return copy(pattern, namespace.get(), keys.withCaveats(caveats));
     }
 
     private Attempt copy(KeyPattern pattern, KeySelection selection, PastKeys keys) throws IOException {

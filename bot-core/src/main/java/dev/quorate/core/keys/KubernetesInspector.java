@@ -2,6 +2,7 @@ package dev.quorate.core.keys;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.KubernetesKeys;
 import dev.quorate.core.database.KubernetesValue;
@@ -117,7 +118,7 @@ final class KubernetesInspector {
     }
 
     /// Returns what controllers and applications do with the written objects.
-    private List<String> describeReactions() {
+    private List<Caveat> describeReactions() {
         return Stream.of(
                         replaced.describe("The following were created again, and are replaced by the earlier ones")
                                 .map(kinds -> kinds + " Applications then read the earlier contents, such as an old"
@@ -135,7 +136,7 @@ final class KubernetesInspector {
                         customResources.describe(
                                 "An operator acts on the following, and may change or delete what it manages for them"))
                 .flatMap(Optional::stream)
-                .map("WARNING: "::concat)
+                .map(Caveat::warning)
                 .toList();
     }
 
@@ -157,20 +158,21 @@ final class KubernetesInspector {
                         .isPresent();
     }
 
-    List<String> readWarnings() throws IOException {
-        var warnings = new ArrayList<>(describeReactions());
+    List<Caveat> readCaveats() throws IOException {
+        var caveats = new ArrayList<>(describeReactions());
         schedules
                 .describe("The following run next at their scheduled time, and make up for no missed run")
-                .ifPresent(warnings::add);
+                .map(Caveat::note)
+                .ifPresent(caveats::add);
         var unreadable = 0L;
         for (var one : encrypted.entrySet()) {
             unreadable += isInUse(one.getKey()) ? 0 : one.getValue();
         }
         if (unreadable > 0) {
-            warnings.add("WARNING: " + Amounts.count(unreadable, "object is", "objects are")
+            caveats.add(Caveat.warning(Amounts.count(unreadable, "object is", "objects are")
                     + " encrypted with a key that I found on no live object of that kind. Check that the API server"
                     + " still has the old key. Without it, every list of that kind fails, in all namespaces, until you"
-                    + " delete the restored keys with etcdctl.");
+                    + " delete the restored keys with etcdctl."));
         }
 
         var lost = 0L;
@@ -178,20 +180,21 @@ final class KubernetesInspector {
             lost += willExist(volume) ? 0 : 1;
         }
         if (lost > 0) {
-            warnings.add("WARNING: The volume of " + Amounts.count(lost, "claim") + " is gone. Such a claim becomes"
-                    + " `Lost`, and its pods stay pending. If the disk still exists, restore the keys under"
-                    + " `persistentvolumes/` next. Otherwise delete the claim, and create a new one.");
+            caveats.add(
+                    Caveat.warning("The volume of " + Amounts.count(lost, "claim") + " is gone. Such a claim becomes"
+                            + " `Lost`, and its pods stay pending. If the disk still exists, restore the keys under"
+                            + " `persistentvolumes/` next. Otherwise delete the claim, and create a new one."));
         }
         if (volumes > 0) {
-            warnings.add("WARNING: The contents of a deleted volume do not come back.");
+            caveats.add(Caveat.warning("The contents of a deleted volume do not come back."));
         }
 
         var time = Duration.ofSeconds(objects / OBJECTS_PER_SECOND);
         if (time.toSeconds() >= 10) {
-            warnings.add("The run takes about " + Amounts.roughly(time)
-                    + ", and three times as long on a busy cluster. Each object needs its own revision.");
+            caveats.add(Caveat.note("The run takes about " + Amounts.roughly(time)
+                    + ", and three times as long on a busy cluster. Each object needs its own revision."));
         }
-        return warnings;
+        return caveats;
     }
 
     private boolean isInUse(Encryption encryption) throws IOException {

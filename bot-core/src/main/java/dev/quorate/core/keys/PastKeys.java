@@ -1,5 +1,6 @@
 package dev.quorate.core.keys;
 
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.KeyValueFields;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
 ///
 /// - `at`: when the cluster had them, if that is known
 /// - `origin`: where they are read, such as `my change log`
-/// - `warnings`: remarks for the card on how that may differ from what was asked for
-public record PastKeys(long revision, Optional<Instant> at, String origin, List<String> warnings, Source source) {
+/// - `caveats`: remarks for the card on how that may differ from what was asked for
+public record PastKeys(long revision, Optional<Instant> at, String origin, List<Caveat> caveats, Source source) {
 
     public interface Source {
         /// Offers each selected key once, in any order.
@@ -91,7 +92,7 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
             }
             source.scan(selection, key -> !named.contains(key), collector::offerWithValue);
         };
-        return new PastKeys(revision, at, origin, warnings, changed);
+        return new PastKeys(revision, at, origin, caveats, changed);
     }
 
     Optional<KeyValueFields> read(String key) throws IOException {
@@ -100,12 +101,12 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
         return found.stream().findFirst();
     }
 
-    PastKeys withWarnings(List<String> more) {
+    PastKeys withCaveats(List<Caveat> more) {
         return new PastKeys(
                 revision,
                 at,
                 origin,
-                Stream.concat(warnings.stream(), more.stream()).distinct().toList(),
+                Stream.concat(caveats.stream(), more.stream()).distinct().toList(),
                 source);
     }
 }

@@ -108,7 +108,7 @@ public final class CardButtons {
                             card.now().abort().replace("`", "").replace('\n', ' '));
         }
         var planRiskText = new PlanRiskText(card.plan());
-        var risks = pointToWarnings(card.plan().typedRemarks())
+        var risks = pointToWarnings(card.plan().remarks())
                 + planRiskText.describeLoss().map(loss -> loss + " ").orElse("")
                 + planRiskText.describeIrreversible().replace("`", "");
         return PodNames.of(card.plan()).shorten(risks);

@@ -143,13 +143,13 @@ record CardSummaryRows(Card card) {
     }
 
     private Optional<Remark> findRemark(Remark.Kind kind) {
-        return plan().typedRemarks().ofKind(kind).findFirst();
+        return plan().remarks().ofKind(kind).findFirst();
     }
 
     /// Returns what a waiting card shows for approval. No vote changes it.
     List<CardRow> proposalRows() {
         var rows = new ArrayList<CardRow>();
-        plan().typedRemarks()
+        plan().remarks()
                 .wordsOfKind(Remark.Kind.DENIED)
                 .forEach(denial -> rows.add(CardRow.of("Denied before", Line.of(denial), denial)));
         rows.addAll(remarkRows("Milder cure", Remark.Kind.MILDER));
@@ -165,7 +165,7 @@ record CardSummaryRows(Card card) {
     }
 
     private List<CardRow> remarkRows(String label, Remark.Kind kind) {
-        return plan().typedRemarks()
+        return plan().remarks()
                 .wordsOfKind(kind)
                 .map(words -> CardRow.ofProse(label, words))
                 .toList();
@@ -176,7 +176,7 @@ record CardSummaryRows(Card card) {
     List<Line> notesBelow(List<CardRow> facts) {
         var said = facts.stream().flatMap(row -> row.quotes().keySet().stream()).toList();
         var notes = new ArrayList<List<String>>();
-        for (var remark : plan().typedRemarks().all()) {
+        for (var remark : plan().remarks().all()) {
             var unsaid = new ArrayList<>(Sentences.split(remark.words()).toList());
             unsaid.removeAll(said);
             if (remark.isWarning()
@@ -208,9 +208,9 @@ record CardSummaryRows(Card card) {
     /// Without a cause, the runbook's note is all that the approver has.
     private boolean isExplainedByCause(Remark note) {
         return note.kind() == Remark.Kind.MEMBER_DOWN
-                && plan().typedRemarks().has(Remark.Kind.CAUSE)
+                && plan().remarks().has(Remark.Kind.CAUSE)
                 && Stream.of(Remark.Kind.CAUSE, Remark.Kind.MILDER)
-                        .flatMap(plan().typedRemarks()::wordsOfKind)
+                        .flatMap(plan().remarks()::wordsOfKind)
                         .flatMap(words -> Stream.of(words.split(" ", -1)))
                         .anyMatch(word -> note.host().equals(Optional.of(word)));
     }
@@ -250,7 +250,7 @@ record CardSummaryRows(Card card) {
     }
 
     private List<CardRow> warningRows(String label, Predicate<Remark.Kind> isWanted) {
-        return plan().typedRemarks().all().stream()
+        return plan().remarks().all().stream()
                 .filter(remark -> remark.isWarning() && isWanted.test(remark.kind()))
                 .map(remark -> CardRow.ofWarning(label, remark.words()))
                 .toList();

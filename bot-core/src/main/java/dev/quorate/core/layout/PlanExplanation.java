@@ -84,7 +84,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
     }
 
     private Stream<Remark> listWarnings() {
-        return plan.typedRemarks().all().stream()
+        return plan.remarks().all().stream()
                 .filter(remark -> remark.isWarning() || remark.kind() == Remark.Kind.MILDER);
     }
 
@@ -169,7 +169,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
         }
         risk.describeDependents().ifPresent(sentences::add);
         sentences.addAll(new PlanClientAnnotator(plan, seen).describe(namesClients));
-        plan.typedRemarks().forAfterwards().map(Remark::text).forEach(sentences::add);
+        plan.remarks().forAfterwards().map(Remark::text).forEach(sentences::add);
         return sentences;
     }
 
@@ -217,7 +217,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
         var risk = new PlanRiskText(plan);
         var sentences = new ArrayList<>(List.of(risk.describeLoss()
                 .or(risk::describeKeptData)
-                .or(() -> plan.typedRemarks()
+                .or(() -> plan.remarks()
                         .wordsOfKind(Remark.Kind.DATA_RISK)
                         .findFirst()
                         .map(_ -> "The plan can damage data. Read its warning first."))
@@ -275,7 +275,7 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
             sentences.add(new PlanRiskText(plan).describeIrreversible());
         }
         sentences.add(
-                plan.typedRemarks().has(Remark.Kind.REVERTIBLE)
+                plan.remarks().has(Remark.Kind.REVERTIBLE)
                         ? "For a day after the run has finished, `revert keys` can undo it with a new plan."
                         : "A run that has finished cannot be rolled back.");
         return sentences;

@@ -103,7 +103,7 @@ record PlanRiskText(Plan plan) {
     /// Nothing is promised beside a warning that may say the opposite. A warning without a kind may be about the
     /// data.
     Optional<String> describeKeptData() {
-        var remarks = plan.typedRemarks();
+        var remarks = plan.remarks();
         if (describeLoss().isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
             return Optional.empty();
         }
@@ -167,7 +167,7 @@ record PlanRiskText(Plan plan) {
     }
 
     Optional<String> describeDependents() {
-        return plan.typedRemarks().wordsOfKind(Remark.Kind.DEPENDENTS).findFirst();
+        return plan.remarks().wordsOfKind(Remark.Kind.DEPENDENTS).findFirst();
     }
 
     Optional<String> describePauses() {

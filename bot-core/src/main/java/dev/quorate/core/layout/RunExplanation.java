@@ -126,7 +126,7 @@ public record RunExplanation(RunProgress run, ClusterState seen, boolean namesCl
     }
 
     private String describeReason() {
-        var cause = run.plan().typedRemarks().wordsOfKind(Remark.Kind.CAUSE).map(words -> words + " ");
+        var cause = run.plan().remarks().wordsOfKind(Remark.Kind.CAUSE).map(words -> words + " ");
         var reason = run.plan().ask().reason().map(TextEscaper::escapeLine);
         return cause.collect(Collectors.joining()) + run.request().asker() + " asked for the plan at "
                 + Utc.clock(run.request().posted())

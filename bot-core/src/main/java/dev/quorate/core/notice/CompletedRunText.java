@@ -96,7 +96,7 @@ public final class CompletedRunText {
 
     private static Stream<String> findFollowUps(Plan plan) {
         return Stream.concat(
-                plan.typedRemarks().forAfterwards().map(Remark::words), ClientImpact.listFollowUps(plan).stream());
+                plan.remarks().forAfterwards().map(Remark::words), ClientImpact.listFollowUps(plan).stream());
     }
 
     private static String listFollowUps(Plan plan) {

@@ -23,7 +23,7 @@ public record DataLossText(Plan plan) {
         var isFinal = run.state() == RunState.DONE
                 || !run.passedPointsOfNoReturn().isEmpty()
                 || IntStream.rangeClosed(1, run.verified()).anyMatch(run::isRollbackLimit);
-        var earlier = plan.typedRemarks().has(Remark.Kind.LOSS_STAYS_OPEN)
+        var earlier = plan.remarks().has(Remark.Kind.LOSS_STAYS_OPEN)
                 ? " The data that was lost before this run may still be missing."
                 : "";
         return run.measuredLoss()
@@ -58,7 +58,7 @@ public record DataLossText(Plan plan) {
     /// A recovery or a restore names its worst case. What any other plan gives up is certain.
     private Optional<String> describeUnmeasured() {
         var source = plan.survivor().map(Address::value);
-        if (plan.typedRemarks().has(Remark.Kind.FROM_BACKUP)
+        if (plan.remarks().has(Remark.Kind.FROM_BACKUP)
                 || plan.actions(Action.PutBack.class).findAny().isPresent()) {
             return Optional.of("Writes after the backup was made may be missing.");
         }
@@ -76,13 +76,13 @@ public record DataLossText(Plan plan) {
     }
 
     private Optional<String> describe(String verb) {
-        var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
+        var revisions = plan.remarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
         if (plan.givesUpData()) {
             var what = plan.acceptedLoss().isPresent() ? "The writes that the cluster has lost " : "The deleted keys ";
             return Optional.of(what + verb + " given up." + revisions.collect(Collectors.joining()));
         }
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
-            var writes = plan.typedRemarks()
+            var writes = plan.remarks()
                     .wordsOfKind(Remark.Kind.MOMENT)
                     .findFirst()
                     .map(moment -> moment + " All later writes")
@@ -90,13 +90,13 @@ public record DataLossText(Plan plan) {
             return Optional.of(
                     writes + " and any v2 data " + verb + " lost." + revisions.collect(Collectors.joining()));
         }
-        if (plan.typedRemarks().has(Remark.Kind.FROM_BACKUP)) {
+        if (plan.remarks().has(Remark.Kind.FROM_BACKUP)) {
             return Optional.of("All writes since the backup " + verb + " lost.");
         }
         return plan.survivor()
                 .map(host -> describeRecoveryLoss(host.value(), verb))
                 .or(() -> describeSingleCopyLoss(verb))
-                .or(() -> plan.typedRemarks()
+                .or(() -> plan.remarks()
                         .wordsOfKind(Remark.Kind.DELETED_KEYS)
                         .findFirst()
                         .map(_ ->
@@ -115,7 +115,7 @@ public record DataLossText(Plan plan) {
         }
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
         var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
-                || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
+                || plan.remarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
                         ? "everything that clients wrote to the other members after those members lost their data."
@@ -127,7 +127,7 @@ public record DataLossText(Plan plan) {
     private Optional<String> describeSingleCopyLoss(String verb) {
         return plan.start().seats().stream()
                 .map(seat -> seat.address().value())
-                .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
+                .filter(host -> plan.remarks().has(Remark.Kind.LOSES_WRITES, host))
                 .findFirst()
                 .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");
     }

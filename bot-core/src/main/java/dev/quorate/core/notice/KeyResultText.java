@@ -40,7 +40,7 @@ public final class KeyResultText {
 
     /// Returns a sentence with the command that undoes this run, if its keys can be reverted once it is done.
     public static Optional<String> describeUndo(RunProgress progress) {
-        return progress.plan().typedRemarks().has(Remark.Kind.REVERTIBLE)
+        return progress.plan().remarks().has(Remark.Kind.REVERTIBLE)
                 ? Optional.of("To undo it within a day, say "
                         + BotCommand.revertRun(progress.digest().brief()) + ".")
                 : Optional.empty();

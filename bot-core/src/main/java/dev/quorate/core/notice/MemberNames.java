@@ -54,7 +54,7 @@ public record MemberNames(Map<String, String> byHost) {
     /// Returns the names that [#addTo(Plan)] has put into the plan. So a card depends on nothing but its plan.
     public static MemberNames of(Plan plan) {
         var names = new HashMap<String, String>();
-        plan.typedRemarks()
+        plan.remarks()
                 .ofKind(Remark.Kind.MEMBER_NAME)
                 .forEach(remark -> remark.host().ifPresent(host -> names.put(host, remark.words())));
         return new MemberNames(names);

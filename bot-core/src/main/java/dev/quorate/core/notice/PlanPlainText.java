@@ -55,7 +55,7 @@ public final class PlanPlainText {
         }
         lines.add("The numbers after each step are: voting members/healthy members/members needed for a quorum.");
         forecast.window().ifPresent(window -> lines.add("! " + window));
-        plan.remarks().forEach(remark -> lines.add("! " + remark));
+        plan.remarkTexts().forEach(remark -> lines.add("! " + remark));
     }
 
     private static String describeUndo(Plan plan, int number) {

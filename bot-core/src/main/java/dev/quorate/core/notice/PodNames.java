@@ -47,7 +47,7 @@ public record PodNames(List<Address> examples) {
 
     /// Returns the names that [#addTo] has put into the plan. So a card depends on nothing but its plan.
     public static PodNames of(Plan plan) {
-        return of(plan.typedRemarks()
+        return of(plan.remarks()
                 .ofKind(Remark.Kind.POD_NAMES)
                 .flatMap(remark -> remark.host().stream())
                 .map(Address::new));
@@ -68,7 +68,7 @@ public record PodNames(List<Address> examples) {
                 plan.fingerprint(),
                 plan.start(),
                 plan.focus(),
-                plan.typedRemarks(),
+                plan.remarks(),
                 plan.steps().stream().map(this::shortenTitle).toList());
         return renamed.withMoreRemarks(examples.stream().map(PodNames::toRemark).toList());
     }

@@ -49,7 +49,7 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
         var plan = "Plan " + run.digest().brief();
         var isPastReturn =
                 run.state() == RunState.DONE || !run.passedPointsOfNoReturn().isEmpty();
-        var risks = run.plan().typedRemarks().wordsOfKind(Remark.Kind.DATA_RISK);
+        var risks = run.plan().remarks().wordsOfKind(Remark.Kind.DATA_RISK);
         return DataLossText.describeResult(run)
                 .map(words -> Stream.of(listChanges().count() > 1 ? plan + ": " + words : words))
                 .orElse(isPastReturn ? risks.map(words -> plan + " warned: \"" + words + "\"") : Stream.empty());
@@ -95,7 +95,7 @@ record RepairsText(List<RunRecap> runs, boolean isRepaired, boolean hasSeenLoss)
     }
 
     private static boolean mayHaveKeptOnlyCopy(RunProgress run) {
-        var remarks = run.plan().typedRemarks();
+        var remarks = run.plan().remarks();
         return new DataLossText(run.plan()).describePlanned().isPresent()
                 || remarks.has(Remark.Kind.DATA_RISK)
                 || remarks.has(Remark.Kind.STRANDED_WRITES);

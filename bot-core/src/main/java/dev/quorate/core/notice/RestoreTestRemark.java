@@ -26,7 +26,7 @@ public record RestoreTestRemark(ClusterState seen) {
 
     /// Only the lack of a test of what this plan restores can change the decision.
     private Remark toRemark(Plan plan) {
-        if (plan.typedRemarks().has(Remark.Kind.MOMENT)) {
+        if (plan.remarks().has(Remark.Kind.MOMENT)) {
             var log = seen.schedule().changeLog();
             var kind = log.lastProven().isPresent() ? Remark.Kind.PROVEN : Remark.Kind.UNTESTED;
             return Remark.of(kind, log.describeProof(seen.at()));

@@ -91,7 +91,7 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
     /// The cause that its card gave.
     Optional<String> findCause(TimeFormat times) {
         return Stream.of(Remark.Kind.CAUSE, Remark.Kind.ADVISED)
-                .flatMap(run.plan().typedRemarks()::wordsOfKind)
+                .flatMap(run.plan().remarks()::wordsOfKind)
                 .findFirst()
                 .map(words -> CauseText.seenAt(words, run.plan().observedAt(), times));
     }

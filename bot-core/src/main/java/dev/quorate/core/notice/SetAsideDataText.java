@@ -44,7 +44,7 @@ public final class SetAsideDataText {
 
     /// Like `describeStrandedWrites`, as the plan's card said it.
     static String describeStrandedWrites(Plan plan) {
-        return formatNotes(plan.typedRemarks().wordsOfKind(Remark.Kind.STRANDED_WRITES));
+        return formatNotes(plan.remarks().wordsOfKind(Remark.Kind.STRANDED_WRITES));
     }
 
     private static String formatNotes(Stream<String> clauses) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///   showed
 /// - `start`: who votes and who is healthy before the first step
 /// - `focus`: the hosts that the plan works on
-/// - `typedRemarks`: what the approver must know and the steps do not show
+/// - `remarks`: what the approver must know and the steps do not show
 public record Plan(
         String title,
         Ask ask,
@@ -30,62 +30,45 @@ public record Plan(
         Fingerprint fingerprint,
         Arithmetic start,
         List<HostFocus> focus,
-        Remarks typedRemarks,
+        Remarks remarks,
         List<Step> steps)
         implements Planned {
     public Plan {
-
         focus = List.copyOf(focus);
         steps = List.copyOf(steps);
     }
 
-    /// For remarks that have only text; see [Remark#parse].
-    public Plan(
-            String title,
-            Ask ask,
-            ClusterId clusterId,
-            String versions,
-            Instant observedAt,
-            Fingerprint fingerprint,
-            Arithmetic start,
-            List<HostFocus> focus,
-            List<String> remarks,
-            List<Step> steps) {
-        this(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, Remarks.parseAll(remarks), steps);
-    }
-
     /// The remarks as they are printed.
-    public List<String> remarks() {
-        return typedRemarks.all().stream().map(Remark::text).toList();
+    public List<String> remarkTexts() {
+        return remarks.all().stream().map(Remark::text).toList();
     }
 
     /// Returns a copy with additional remarks for the approver.
     public Plan withMoreRemarks(List<Remark> more) {
-        return with(new Remarks(
-                Stream.concat(typedRemarks.all().stream(), more.stream()).toList()));
+        return withRemarks(
+                new Remarks(Stream.concat(remarks.all().stream(), more.stream()).toList()));
     }
 
-    /// Like `withMoreRemarks`, for plain notes and warnings.
-    public Plan remarking(List<String> more) {
-        return withMoreRemarks(Remarks.parseAll(more).all());
+    public Plan withMoreNotes(List<String> more) {
+        return withMoreRemarks(Remarks.notes(more).all());
     }
 
     /// Returns the remarks on earlier denials, without their label. They quote people.
     public List<String> denials() {
-        return typedRemarks.wordsOfKind(Remark.Kind.DENIED).toList();
+        return remarks.wordsOfKind(Remark.Kind.DENIED).toList();
     }
 
     public Plan askedBy(String person) {
         var other = new Ask(ask.runbook(), ask.cluster(), ask.slots(), ask.reason(), person);
-        return new Plan(title, other, clusterId, versions, observedAt, fingerprint, start, focus, typedRemarks, steps);
+        return new Plan(title, other, clusterId, versions, observedAt, fingerprint, start, focus, remarks, steps);
     }
 
-    public Plan with(Remarks other) {
+    public Plan withRemarks(Remarks other) {
         return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, other, steps);
     }
 
-    public Plan with(List<Step> other) {
-        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, typedRemarks, other);
+    public Plan withSteps(List<Step> other) {
+        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, remarks, other);
     }
 
     /// What is known of the host that the step works on; empty for a step on the cluster.
@@ -114,7 +97,7 @@ public record Plan(
 
     /// Whether the cluster has keys without revisions, some of which may be hidden.
     public boolean hasV2Keys() {
-        return generation() == Generation.V2 || typedRemarks().has(Remark.Kind.V2_KEYS);
+        return generation() == Generation.V2 || remarks().has(Remark.Kind.V2_KEYS);
     }
 
     /// Whether the plan restores a snapshot or a database into a new cluster. `clusterId` is then the new id.
@@ -161,8 +144,7 @@ public record Plan(
 
     /// Returns the hosts that the plan cannot reach, and on which the bot stops etcd if they come back.
     public List<Address> stopsOnReturn() {
-        return typedRemarks
-                .ofKind(Remark.Kind.STOPS_ON_RETURN)
+        return remarks.ofKind(Remark.Kind.STOPS_ON_RETURN)
                 .flatMap(remark -> remark.host().stream())
                 .map(Address::new)
                 .toList();
@@ -170,7 +152,7 @@ public record Plan(
 
     /// Whether the card says that a start makes an upgrade final. A restart says so by its point of no return.
     public boolean finishesUpgrade() {
-        return typedRemarks.has(Remark.Kind.FINAL_UPGRADE)
+        return remarks.has(Remark.Kind.FINAL_UPGRADE)
                 || steps.stream()
                         .anyMatch(step ->
                                 step.effects().runsUnit() && step.pointOfNoReturn() && step.risk() == Risk.DESTRUCTIVE);
@@ -259,7 +241,7 @@ public record Plan(
         var effects = step.effects();
         return step.pointOfNoReturn()
                 && (effects.runsUnit()
-                        ? step.risk() == Risk.DESTRUCTIVE || typedRemarks.has(Remark.Kind.FINAL_UPGRADE)
+                        ? step.risk() == Risk.DESTRUCTIVE || remarks.has(Remark.Kind.FINAL_UPGRADE)
                         : step.changes() && effects.host().isEmpty());
     }
 

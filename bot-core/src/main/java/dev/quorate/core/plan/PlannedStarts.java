@@ -95,7 +95,7 @@ public record PlannedStarts(Plan plan) {
         var givenUp = findGivenUpHosts(done, kind);
         var backup = findDataCopy(done, host).filter(_ -> kind == Kind.ALONE);
         var approved = new StartRequest.ApprovedVersion(
-                Version.parse(plan.versions()), plan.typedRemarks().has(Remark.Kind.UNKNOWN_VERSION));
+                Version.parse(plan.versions()), plan.remarks().has(Remark.Kind.UNKNOWN_VERSION));
         return new StartRequest(
                 host, kind, cluster, voters, givenUp, findAcceptedQuota(done), backup, pending, approved);
     }

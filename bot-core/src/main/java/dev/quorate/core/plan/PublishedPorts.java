@@ -34,7 +34,7 @@ public record PublishedPorts(Map<Address, Url> byMember) {
 
     static PublishedPorts of(Plan plan) {
         var kept = new LinkedHashMap<Address, Url>();
-        plan.typedRemarks()
+        plan.remarks()
                 .ofKind(Remark.Kind.ENDPOINT)
                 .forEach(one -> kept.put(
                         new Address(one.host().orElseThrow()),

@@ -93,13 +93,16 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         return new Remark(kind, kind.label, words, Optional.empty());
     }
 
-    public static Remark aboutHost(String host, Kind kind, String words) {
-        return new Remark(kind, kind.label, words, Optional.of(host));
+    public static Remark note(String words) {
+        return of(Kind.NOTE, words);
     }
 
-    /// Reads a remark that has only text: a plain note, one that begins with `WARNING: `, or any of an older plan.
-    public static Remark parse(String text) {
-        return StoredRemarkParser.parse(text);
+    public static Remark warning(String words) {
+        return of(Kind.WARNING, words);
+    }
+
+    public static Remark aboutHost(String host, Kind kind, String words) {
+        return new Remark(kind, kind.label, words, Optional.of(host));
     }
 
     public boolean isWarning() {

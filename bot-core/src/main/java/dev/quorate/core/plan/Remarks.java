@@ -8,13 +8,14 @@ import java.util.stream.Stream;
 
 /// The remarks of a plan, in the order in which they are shown.
 public record Remarks(List<Remark> all) {
+    public static final Remarks NONE = new Remarks(List.of());
+
     public Remarks {
         all = List.copyOf(all);
     }
 
-    /// See [Remark#parse].
-    public static Remarks parseAll(List<String> texts) {
-        return new Remarks(texts.stream().map(Remark::parse).toList());
+    public static Remarks notes(List<String> texts) {
+        return new Remarks(texts.stream().map(Remark::note).toList());
     }
 
     public Stream<Remark> ofKind(Remark.Kind kind) {
@@ -39,7 +40,7 @@ public record Remarks(List<Remark> all) {
         return ofKind(kind).anyMatch(remark -> remark.host().equals(Optional.of(host)));
     }
 
-    /// Collects remarks. A text is a plain note, or a warning if it begins with `WARNING: `.
+    /// Collects remarks. A text without a kind is a note, whatever it says.
     public static final class Builder {
         private final List<Remark> all = new ArrayList<>();
 
@@ -52,11 +53,11 @@ public record Remarks(List<Remark> all) {
         }
 
         public void add(String text) {
-            add(Remark.parse(text));
+            add(Remark.note(text));
         }
 
         public void addAll(List<String> texts) {
-            addAll(parseAll(texts));
+            addAll(notes(texts));
         }
 
         public void addAll(Remarks more) {

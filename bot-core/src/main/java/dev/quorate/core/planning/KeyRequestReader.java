@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Remedy;
@@ -163,13 +164,14 @@ record KeyRequestReader(
             var command = open.getFirst()
                     .toRequest(keys.pattern(), Long.toString(span.before()), Optional.of(Long.toString(span.last())))
                     .command();
-            return keys.withWarning("WARNING: `latest` is my newest snapshot, and I have newer values of these keys. "
-                    + (open.size() == 1
-                            ? "To get those, ask " + command + " instead."
-                            : changes + " prints the commands for those."));
+            return keys.withCaveat(
+                    Caveat.warning("`latest` is my newest snapshot, and I have newer values of these keys. "
+                            + (open.size() == 1
+                                    ? "To get those, ask " + command + " instead."
+                                    : changes + " prints the commands for those.")));
         } catch (IOException _) {
-            return keys.withWarning(
-                    "WARNING: `latest` is my newest snapshot, and I cannot tell whether keys have changed after it.");
+            return keys.withCaveat(Caveat.warning(
+                    "`latest` is my newest snapshot, and I cannot tell whether keys have changed after it."));
         }
     }
 

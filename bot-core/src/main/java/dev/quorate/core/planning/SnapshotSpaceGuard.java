@@ -34,7 +34,7 @@ record SnapshotSpaceGuard(Disk disk, Optional<ObservedRequest> request) {
             if (countMissing(space, bytes) <= 0) {
                 return plan;
             }
-            return plan.makesItAnew() || plan.typedRemarks().has(Remark.Kind.SAVES_FIRST)
+            return plan.makesItAnew() || plan.remarks().has(Remark.Kind.SAVES_FIRST)
                     ? withoutSnapshot(plan)
                     : refuseForSpace(plan, space, bytes);
         } catch (AuditRecord.StoreException _) {
@@ -50,13 +50,14 @@ record SnapshotSpaceGuard(Disk disk, Optional<ObservedRequest> request) {
     /// A restore moves the present data aside on every host, so its snapshot is not the only way back. A restart
     /// leaves the data in place.
     private static Plan withoutSnapshot(Plan plan) {
-        var none = Remark.of(
-                Remark.Kind.WARNING,
+        var none = Remark.warning(
                 "This plan saves no snapshot of the current data, because my own disk has no room for one.");
-        return plan.with(new Remarks(plan.typedRemarks().all().stream()
+        return plan.withRemarks(new Remarks(plan.remarks().all().stream()
                         .map(remark -> remark.kind() == Remark.Kind.SAVES_FIRST ? none : remark)
                         .toList()))
-                .with(plan.steps().stream().filter(step -> !savesSnapshot(step)).toList());
+                .withSteps(plan.steps().stream()
+                        .filter(step -> !savesSnapshot(step))
+                        .toList());
     }
 
     private static boolean savesSnapshot(Step step) {

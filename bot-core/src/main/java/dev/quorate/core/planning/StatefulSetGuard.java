@@ -70,8 +70,7 @@ final class StatefulSetGuard {
         var helpers = plan.steps().stream()
                 .filter(step -> step.after() instanceof PodCheck.ShellContainerRuns)
                 .toList();
-        var why = Remark.of(
-                Remark.Kind.NOTE,
+        var why = Remark.note(
                 "I have never seen this cluster serve, so I must read its volumes before I can plan the recovery."
                         + " This plan stops nothing. Ask again when it is done.");
         return new Plan(
@@ -103,8 +102,8 @@ final class StatefulSetGuard {
     private static String describeRisks(Plan plan) {
         var steps = plan.steps().stream()
                 .filter(step -> step.action().as(Action.CommitLog.class).isEmpty());
-        var remarks = plan.typedRemarks().all().stream().filter(one -> one.kind() != Remark.Kind.KEEPS_ALL_WRITES);
-        var byHand = plan.with(steps.toList()).with(new Remarks(remarks.toList()));
+        var remarks = plan.remarks().all().stream().filter(one -> one.kind() != Remark.Kind.KEEPS_ALL_WRITES);
+        var byHand = plan.withSteps(steps.toList()).withRemarks(new Remarks(remarks.toList()));
 
         var words = new StringJoiner(" ");
         new DataLossText(byHand).describePlanned().ifPresent(words::add);
@@ -112,7 +111,7 @@ final class StatefulSetGuard {
             words.add("With the Role I would keep those, which no tool of etcd can do.");
         }
 
-        byHand.typedRemarks().all().stream().filter(Remark::isWarning).forEach(warning -> words.add(warning.words()));
+        byHand.remarks().all().stream().filter(Remark::isWarning).forEach(warning -> words.add(warning.words()));
         return words.toString();
     }
 

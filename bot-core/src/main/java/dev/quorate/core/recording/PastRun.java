@@ -184,10 +184,10 @@ record PastRun(
     }
 
     private static Outcome findOutcome(Plan plan, Kind kind) {
-        if (kind != Kind.ORDINARY && plan.typedRemarks().has(Remark.Kind.LESSER_COPY)) {
+        if (kind != Kind.ORDINARY && plan.remarks().has(Remark.Kind.LESSER_COPY)) {
             return new PassesOver();
         }
-        var rebuilds = new Rebuilds(plan.typedRemarks().has(Remark.Kind.LOSS_STAYS_OPEN));
+        var rebuilds = new Rebuilds(plan.remarks().has(Remark.Kind.LOSS_STAYS_OPEN));
         return switch (kind) {
             case ORDINARY -> new Keeps();
             case RESTORE, SPLIT_RECOVERY -> rebuilds;
@@ -195,7 +195,7 @@ record PastRun(
             case RECOVERY ->
                 plan.survivor().isPresent()
                         ? rebuilds
-                        : plan.typedRemarks().has(Remark.Kind.DATA_RISK) ? new MayLose() : new Keeps();
+                        : plan.remarks().has(Remark.Kind.DATA_RISK) ? new MayLose() : new Keeps();
         };
     }
 
@@ -340,7 +340,7 @@ record PastRun(
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
-        if (!plan.hostsBySplitSide().isEmpty() || plan.typedRemarks().has(Remark.Kind.FROM_BACKUP)) {
+        if (!plan.hostsBySplitSide().isEmpty() || plan.remarks().has(Remark.Kind.FROM_BACKUP)) {
             return Kind.SPLIT_RECOVERY;
         }
         return (plan.ask().runbook().startsWith("recover-") && !plan.onlyPrepares()) ? Kind.RECOVERY : Kind.ORDINARY;

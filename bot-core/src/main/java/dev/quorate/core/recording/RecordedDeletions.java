@@ -88,7 +88,7 @@ public final class RecordedDeletions {
         if (run.state() != RunState.DONE) {
             return Optional.empty();
         }
-        if (plan.ask().runbook().equals("save-snapshot") && plan.typedRemarks().has(Remark.Kind.WARNING)) {
+        if (plan.ask().runbook().equals("save-snapshot") && plan.remarks().has(Remark.Kind.WARNING)) {
             return Optional.of(new GivenUpHistory(run.permitted(), 0));
         }
         var lastShared = plan.steps().getFirst().before() instanceof RecoveryCheck.Reached(var revision) ? revision : 0;

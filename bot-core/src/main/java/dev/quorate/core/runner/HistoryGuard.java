@@ -214,7 +214,7 @@ final class HistoryGuard {
 
     /// Names the copies that the run has made of that same data.
     private String describeBackups(RunProgress progress) {
-        var done = plan.with(plan.steps().subList(0, progress.verified()));
+        var done = plan.withSteps(plan.steps().subList(0, progress.verified()));
         var sentences = source.keepsWhatServes()
                 ? done.actions(Action.SaveSnapshot.class)
                         .map(save -> ". The snapshot " + save.fileName() + " has the data from the start of this run")

@@ -1,6 +1,7 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
@@ -103,14 +104,14 @@ record PastKeysFinder(
                         .map(seen -> inHistory(
                                 seen.revision(),
                                 Optional.of(seen.at()),
-                                List.of("WARNING: etcd's history has no times. Revision " + seen.revision()
+                                List.of(Caveat.warning("etcd's history has no times. Revision " + seen.revision()
                                         + " is the last one that I noted before " + Utc.clock(time) + ", at "
-                                        + Utc.clock(seen.at()) + ". Later writes to these keys do not come back.")));
+                                        + Utc.clock(seen.at()) + ". Later writes to these keys do not come back."))));
         };
     }
 
-    private PastKeys inHistory(long revision, Optional<Instant> at, List<String> warnings) {
-        return new PastKeys(revision, at, "etcd's history", warnings, new HistoryKeySource(request.etcd(), revision));
+    private PastKeys inHistory(long revision, Optional<Instant> at, List<Caveat> caveats) {
+        return new PastKeys(revision, at, "etcd's history", caveats, new HistoryKeySource(request.etcd(), revision));
     }
 
     /// A snapshot has etcd's history since the last compaction, so the first one after a revision may have that too.
@@ -144,9 +145,10 @@ record PastKeysFinder(
                             + " lists the changes that I can still undo. If you name that snapshot instead, I also"
                             + " undo all that happened in between.");
         }
-        var warning = "WARNING: " + problem + "You asked for " + point.describe() + ", but I have only the snapshot of "
+        var warning = Caveat.warning(problem + "You asked for " + point.describe()
+                + ", but I have only the snapshot of "
                 + Utc.day(earlier.get().at()) + ". Keys come back with the values that they had then, also those that"
-                + " were deleted on purpose since. Newer keys do not come back.";
+                + " were deleted on purpose since. Newer keys do not come back.");
         return Optional.of(openSnapshot(earlier.get().fileName(), revision, List.of(warning)));
     }
 
@@ -173,7 +175,7 @@ record PastKeysFinder(
     }
 
     /// Reads it at this revision, or at the nearest one that it has.
-    private PastKeys openSnapshot(String name, long wanted, List<String> warnings) throws IOException {
+    private PastKeys openSnapshot(String name, long wanted, List<Caveat> caveats) throws IOException {
         if (fetcher.obtain(name, request.progress()) instanceof SnapshotProvider.Failed failed) {
             throw toException(failed);
         }
@@ -193,10 +195,11 @@ record PastKeysFinder(
         var path = Path.of(file.path());
         var ending = DatabaseEditor.readEnding(path);
         var revision = Math.clamp(wanted, ending.compactRevision(), ending.revision());
-        var all = new ArrayList<>(warnings);
+        var all = new ArrayList<>(caveats);
         if (file.isOfAnotherTool() || !file.provenance().cluster().stream().allMatch(request.cluster()::equals)) {
-            all.add("WARNING: I cannot confirm that this snapshot is of the cluster that answers now. Check where it"
-                    + " is from.");
+            all.add(Caveat.warning(
+                    "I cannot confirm that this snapshot is of the cluster that answers now. Check where it"
+                            + " is from."));
         }
         var origin = "the snapshot `" + name + "`";
         var at = file.isOfAnotherTool() || revision < ending.revision()

@@ -5,6 +5,7 @@ import dev.quorate.core.changelog.ChangeRecord;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Remedy;
@@ -16,6 +17,7 @@ import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.LatestRestoreGuard;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.IoErrorText;
@@ -60,10 +62,10 @@ final class PointInTimeRestorer {
 
     private volatile Optional<Made> lastMade = Optional.empty();
 
-    private record Made(String fileName, Duration at, List<String> remarks) {}
+    private record Made(String fileName, Duration at, List<Remark> remarks) {}
 
     /// `time` is the one that was asked for, and `remarks` belong on the card.
-    private record Target(ChangeLogCatalog.Stretch stretch, long revision, Instant time, List<String> remarks) {}
+    private record Target(ChangeLogCatalog.Stretch stretch, long revision, Instant time, List<Remark> remarks) {}
 
     PointInTimeRestorer(
             ChangeLogIndex log, SnapshotFetcher fetcher, Supplier<Set<String>> snapshotsInUse, Cancellation cancel) {
@@ -103,8 +105,8 @@ final class PointInTimeRestorer {
                                 progress);
             });
         } catch (IOException e) {
-            var warning = "WARNING: I cannot replay the change log, so this restores only the snapshot: "
-                    + IoErrorText.describe(e) + ". If you can fix that, ask again to lose less.";
+            var warning = Remark.warning("I cannot replay the change log, so this restores only the snapshot: "
+                    + IoErrorText.describe(e) + ". If you can fix that, ask again to lose less.");
             return new SnapshotProvider.Ready(
                     Stream.concat(Stream.of(warning), plain.remarks().stream()).toList(),
                     Survey.findLatestFile(index.withoutObservation()).map(Snapshot::fileName));
@@ -143,7 +145,10 @@ final class PointInTimeRestorer {
                 ? Optional.of(time)
                 : reading.readFirstChange(target.stretch(), target.revision() + 1)
                         .map(ChangeRecord.Received::at);
-        return Optional.of(new PastKeys(target.revision(), at, "my change log", target.remarks(), source));
+        var caveats = target.remarks().stream()
+                .map(one -> new Caveat(one.isWarning(), one.words()))
+                .toList();
+        return Optional.of(new PastKeys(target.revision(), at, "my change log", caveats, source));
     }
 
     SnapshotProvider.Result obtain(ChangeLogReading reading, RestorePoint point, Consumer<String> progress) {
@@ -284,19 +289,20 @@ final class PointInTimeRestorer {
                 next = Optional.empty();
             }
         }
-        var remarks = new ArrayList<String>();
+        var remarks = new ArrayList<Remark>();
         if (next.filter(ChangeRecord.Received::isLate).isPresent()) {
-            remarks.add("WARNING: I received the changes after revision " + revision + " late, from "
+            remarks.add(Remark.warning("I received the changes after revision " + revision + " late, from "
                     + Utc.day(next.get().at()) + " on. Some may be from before " + Utc.clock(time)
-                    + ", and this restore loses them. To keep them, name a revision; `changes` lists them.");
+                    + ", and this restore loses them. To keep them, name a revision; `changes` lists them."));
         }
         if (next.filter(change -> !change.at().isAfter(time)).isPresent()) {
-            remarks.add("WARNING: My clock was set back after revision " + revision + ". Later changes may be from"
-                    + " before " + Utc.clock(time) + ", and this restore loses them. To keep them, name a revision.");
+            remarks.add(Remark.warning(
+                    "My clock was set back after revision " + revision + ". Later changes may be from" + " before "
+                            + Utc.clock(time) + ", and this restore loses them. To keep them, name a revision."));
         }
         if (time.isAfter(stretch.end().at().plusSeconds(5))) {
-            remarks.add("WARNING: You asked for " + Utc.day(time) + ", but the change log ends at "
-                    + Utc.day(stretch.end().at()) + ".");
+            remarks.add(Remark.warning("You asked for " + Utc.day(time) + ", but the change log ends at "
+                    + Utc.day(stretch.end().at()) + "."));
         }
         return new Target(
                 stretch,
@@ -313,7 +319,8 @@ final class PointInTimeRestorer {
             throws IOException {
         var base = findBase(reading, target, progress);
         var made = base.revision() == target.revision()
-                ? new Made(base.file().fileName(), Duration.ZERO, List.of(describeUnchanged(catalog, target)))
+                ? new Made(
+                        base.file().fileName(), Duration.ZERO, List.of(Remark.note(describeUnchanged(catalog, target))))
                 : make(reading, target, base.file(), base.revision(), progress);
         var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
         return new SnapshotProvider.Ready(withProblems(remarks.toList(), reading), Optional.of(made.fileName()));
@@ -378,10 +385,10 @@ final class PointInTimeRestorer {
                 .orElse("The change log ends at " + Utc.day(end.at()) + ", and has no change after this snapshot.");
     }
 
-    private static List<String> withProblems(List<String> remarks, ChangeLogReading reading) {
+    private static List<Remark> withProblems(List<Remark> remarks, ChangeLogReading reading) {
         var warnings = reading.problems().stream()
                 .limit(3)
-                .map(why -> "WARNING: A part of the change log may be missing: " + why + ".");
+                .map(why -> Remark.warning("A part of the change log may be missing: " + why + "."));
         return Stream.concat(warnings, remarks.stream()).toList();
     }
 
@@ -420,7 +427,7 @@ final class PointInTimeRestorer {
                                                 content,
                                                 guarded),
                                 guarded);
-                remarks = unknown == 0 ? List.of() : List.of(describeUnknownLeases(unknown));
+                remarks = unknown == 0 ? List.of() : List.of(Remark.note(describeUnknownLeases(unknown)));
             }
             lastMade = Optional.of(new Made(name, index.clock().elapsed(), remarks));
             countKeys(name);
@@ -452,7 +459,7 @@ final class PointInTimeRestorer {
     }
 
     /// What the card of a request by name must say too.
-    List<String> remarksOn(String fileName) {
+    List<Remark> remarksOn(String fileName) {
         return lastMade.filter(made -> made.fileName().equals(fileName))
                 .map(Made::remarks)
                 .orElse(List.of());

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
@@ -79,10 +80,10 @@ final class SnapshotFetcher {
             return READY;
         } catch (IOException e) {
             if (hasOwn) {
-                return new SnapshotProvider.Ready(List.of("WARNING: " + storage.name()
+                return new SnapshotProvider.Ready(List.of(Remark.warning(storage.name()
                         + " may have a better snapshot than this one, but I could not get it: "
                         + IoErrorText.describe(e)
-                        + "."));
+                        + ".")));
             }
             if (index.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
                 throw e;

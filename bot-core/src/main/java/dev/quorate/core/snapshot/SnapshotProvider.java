@@ -14,6 +14,7 @@ import dev.quorate.core.keys.KeyStager;
 import dev.quorate.core.keys.PastKeys;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;
 import java.time.Instant;
@@ -95,19 +96,19 @@ public interface SnapshotProvider {
 
     /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card. `fileName` is the
     /// snapshot that the change log has made of the word.
-    record Ready(List<String> remarks, Optional<String> fileName) implements Result {
+    record Ready(List<Remark> remarks, Optional<String> fileName) implements Result {
 
-        public Ready(List<String> remarks) {
+        public Ready(List<Remark> remarks) {
             this(remarks, Optional.empty());
         }
 
         public Plan addTo(Plan plan) {
-            return plan.remarking(remarks);
+            return plan.withMoreRemarks(remarks);
         }
 
         /// A refusal gets the remarks too, because without a login it carries the steps that somebody then types.
         public Refusal addTo(Refusal refusal) {
-            var why = remarks.stream().reduce(refusal.why(), (text, one) -> text + " " + one);
+            var why = remarks.stream().map(Remark::text).reduce(refusal.why(), (text, one) -> text + " " + one);
             return new Refusal(refusal.code(), refusal.what(), why, refusal.remedy());
         }
     }

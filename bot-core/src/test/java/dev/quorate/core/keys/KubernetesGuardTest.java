@@ -3,6 +3,7 @@ package dev.quorate.core.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.DeletedKeys.Caveat;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.database.KeyValueFields;
@@ -164,7 +165,11 @@ final class KubernetesGuardTest {
                 .contains(
                         "ConfigMap (1), Deployment (1), Namespace (1), PersistentVolumeClaim (1) and Secret (2).",
                         "delete them again: ReplicaSet (1).");
-        assertThat(plan.warnings()).singleElement().asString().contains("replaced by the earlier ones: Secret (1).");
+        assertThat(plan.caveats())
+                .map(Caveat::words)
+                .singleElement()
+                .asString()
+                .contains("replaced by the earlier ones: Secret (1).");
         assertThat(run(plan)).containsExactly(SECRET, "configmaps/shop/by-hand");
     }
 
@@ -248,7 +253,7 @@ final class KubernetesGuardTest {
         putCronJob("0 12 * * *", "08T12:00");
 
         var plan = planRevert("");
-        assertThat(plan.warnings()).singleElement().asString().startsWith("The following run next");
+        assertThat(plan.caveats()).map(Caveat::words).singleElement().asString().startsWith("The following run next");
         run(plan);
         assertThat(read(CRON_JOB))
                 .contains("'23 12 * * *'", "at-08T12:00", "'lastScheduleTime':'2027-01-08T12:30:00Z'");
@@ -312,8 +317,8 @@ final class KubernetesGuardTest {
         assertThat(List.of(planRevert(key), planRestore(""), planRestore("namespaces/shop")))
                 .allMatch(plan -> plan.copy().keys() == written);
         var chosen = planRestore(key);
-        assertThat(chosen.warnings())
-                .filteredOn(one -> one.contains("can run at once"))
+        assertThat(chosen.caveats())
+                .filteredOn(one -> one.words().contains("can run at once"))
                 .hasSize(1 - written);
         assertThat(run(chosen)).containsExactly(key);
     }
@@ -437,10 +442,14 @@ final class KubernetesGuardTest {
         put("deployments/shop/web", "Deployment", "d", "", ",'spec':{'replicas':1},'status':{'replicas':0}");
         before = etcd.readRevision();
         put("deployments/shop/web", "Deployment", "d", "", ",'spec':{'replicas':1},'status':{'replicas':1}");
-        assertThat(planRevert("").warnings()).isEmpty();
+        assertThat(planRevert("").caveats()).isEmpty();
 
         put("deployments/shop/web", "Deployment", "d", "", ",'spec':{'replicas':2}");
-        assertThat(planRevert("").warnings()).singleElement().asString().contains("removes pods: Deployment (1)");
+        assertThat(planRevert("").caveats())
+                .map(Caveat::words)
+                .singleElement()
+                .asString()
+                .contains("removes pods: Deployment (1)");
     }
 
     @Test

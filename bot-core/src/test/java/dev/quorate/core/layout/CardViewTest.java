@@ -29,10 +29,10 @@ final class CardViewTest {
     void a_waiting_card_has_the_decision_first_and_then_every_step_in_phases() {
         var plan = new Readiness(List.of(), List.of("ports", "disks"), List.of("I could not check the clock."))
                 .decide(Scenes.replace()
-                        .remarking(List.of(
-                                "Cause: Its data directory is empty.",
-                                "Milder cure: `restart member 10.0.1.2`",
-                                "WARNING: it is old")));
+                        .withMoreRemarks(List.of(
+                                Remark.of(Remark.Kind.CAUSE, "Its data directory is empty."),
+                                Remark.of(Remark.Kind.MILDER, "`restart member 10.0.1.2`"),
+                                Remark.warning("it is old"))));
         assertThat(CardView.unabridged(Scenes.waiting((Plan) plan, Scenes.ONE)).toPlainText())
                 .isEqualTo("""
                     Replace member 10.0.1.2 in prod-eu   Needs 1 approval from etcd-oncall (not alice), until 02:26:40 UTC
@@ -110,7 +110,7 @@ final class CardViewTest {
     void a_warning_is_shown_in_full_or_counted_as_missing() {
         for (var words = 10; words < 1_000; words += 10) {
             var warning = "risk ".repeat(words) + "end.";
-            var card = Scenes.waiting(Scenes.replace().remarking(List.of("WARNING: " + warning)), Scenes.ONE);
+            var card = Scenes.waiting(Scenes.replace().withMoreRemarks(List.of(Remark.warning(warning))), Scenes.ONE);
             var view = CardView.of(card, SMALL);
             var form = CardView.riskLines(card, SMALL);
 
@@ -179,7 +179,9 @@ final class CardViewTest {
         for (var words = 10; words < 1_000; words += 10) {
             var cause = "disk ".repeat(words) + "end.";
             var view = CardView.of(
-                    Scenes.waiting(Scenes.replace().remarking(List.of("Cause: " + cause)), Scenes.ONE), SMALL);
+                    Scenes.waiting(
+                            Scenes.replace().withMoreRemarks(List.of(Remark.of(Remark.Kind.CAUSE, cause))), Scenes.ONE),
+                    SMALL);
             assertThat(view.toPlainText().contains(cause)).as("%s words", words).isEqualTo(view.showsAll());
             assertThat(Line.countCharacters(view.summaryLines()) + Line.countCharacters(view.detailLines()))
                     .isLessThanOrEqualTo(SMALL.all());
@@ -189,11 +191,11 @@ final class CardViewTest {
     @Test
     void a_note_does_not_repeat_a_sentence_of_a_row_or_of_the_note_before_it() {
         var plan = Scenes.replace()
-                .remarking(List.of(
-                        "WARNING: The disk is slow.",
-                        "The disk is slow. It may take an hour.",
-                        "h1 has data. I move it aside.",
-                        "h2 has data. I move it aside."));
+                .withMoreRemarks(List.of(
+                        Remark.warning("The disk is slow."),
+                        Remark.note("The disk is slow. It may take an hour."),
+                        Remark.note("h1 has data. I move it aside."),
+                        Remark.note("h2 has data. I move it aside.")));
 
         assertThat(CardView.unabridged(Scenes.waiting(plan, Scenes.ONE)).toPlainText())
                 .containsOnlyOnce("The disk is slow.")
@@ -209,7 +211,7 @@ final class CardViewTest {
             for (var slack : List.of(-300, -1, 0, 1, 30, 70, 130, 250, 500)) {
                 // The note takes the place of a longer plan, so that no fact is shortened.
                 var filler = "x".repeat(SMALL.all() - needed - slack - "Note: \n".length());
-                var padded = plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.NOTE, filler)));
+                var padded = plan.withMoreRemarks(List.of(Remark.note(filler)));
                 KeptCards.assertKeepsItsFacts(padded, SMALL);
                 assertThat(slack < 0
                                 || CardView.of(KeptCards.listStates(padded).getFirst(), SMALL)

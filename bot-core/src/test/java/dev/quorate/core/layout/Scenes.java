@@ -20,6 +20,8 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -119,8 +121,11 @@ public final class Scenes {
                 "replace-member",
                 reason.isEmpty() ? Optional.empty() : Optional.of(reason),
                 List.of(seat(1, true), seat(2, false), seat(3, true)),
-                List.of("10.0.1.2 is down: connection refused. etcd2.service is activating (auto-restart), restarted"
-                        + " 12 times."),
+                List.of(Remark.aboutHost(
+                        "10.0.1.2",
+                        Remark.Kind.MEMBER_DOWN,
+                        "10.0.1.2 is down: connection refused. etcd2.service is activating (auto-restart), restarted"
+                                + " 12 times.")),
                 List.of(
                         snapshot(3),
                         fence(focus),
@@ -165,7 +170,10 @@ public final class Scenes {
                 "recover-cluster",
                 Optional.empty(),
                 List.of(seat(1, false), seat(2, false), seat(3, false)),
-                List.of("Writes that never reached 10.0.1.1 will be lost. All writes on 10.0.1.1 are kept."),
+                List.of(Remark.aboutHost(
+                        "10.0.1.1",
+                        Remark.Kind.KEEPS_ALL_WRITES,
+                        "Writes that never reached 10.0.1.1 will be lost. All writes on 10.0.1.1 are kept.")),
                 steps);
     }
 
@@ -191,7 +199,7 @@ public final class Scenes {
             String runbook,
             Optional<String> reason,
             List<Arithmetic.Seat> seats,
-            List<String> remarks,
+            List<Remark> remarks,
             List<Step> steps) {
         var ask = new Ask(
                 runbook,
@@ -208,7 +216,7 @@ public final class Scenes {
                 new Fingerprint(new TreeMap<>(Map.of("cluster", "181c969f82c4656"))),
                 new Arithmetic(seats),
                 List.of(),
-                remarks,
+                new Remarks(remarks),
                 steps);
     }
 

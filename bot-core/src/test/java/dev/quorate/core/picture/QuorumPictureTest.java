@@ -17,6 +17,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -257,7 +258,7 @@ final class QuorumPictureTest {
                 seen("voter", "down"),
                 new Arithmetic(List.of(seats)),
                 List.of(),
-                List.of(),
+                Remarks.NONE,
                 Collections.nCopies(8, look));
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false, false, false);
         return Request.of(plan, rule, AT, Origin.UNKNOWN);

@@ -52,7 +52,7 @@ public final class Plans {
                 seen.fingerprint(),
                 Arithmetic.of((ClusterHealth.Clear) seen.health()),
                 List.of(new HostFocus(HOST, UNIT, DATA)),
-                List.of("it is down: connection refused"),
+                new Remarks(List.of(Remark.aboutHost("it", Remark.Kind.MEMBER_DOWN, "it is down: connection refused"))),
                 steps);
     }
 

@@ -6,28 +6,15 @@ import dev.quorate.core.json.StoredJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RemarkTest {
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        WARNING: This plan ends an upgrade. For good.                       | FINAL_UPGRADE    | ''
-        WARNING: This plan may end an upgrade. I cannot tell.               | UNKNOWN_VERSION  | ''
-        WARNING: This plan destroys deleted keys. 30 keys.                  | DELETED_KEYS     | ''
-        WARNING: Writes that only h2 has will be missing from the cluster.  | LOSES_WRITES     | h2
-        Writes that never reached h1 will be lost. All writes on h1 are kept. | KEEPS_ALL_WRITES | h1
-        Denied before: bob: "All writes on h1 are kept"                     | DENIED           | ''
-        Last proven restore: never.                                         | PROVEN           | ''
-        Warning: Something else.                                            | WARNING          | ''
-        h1 says: WARNING: This plan ends an upgrade. Really.                | NOTE             | ''
-        """)
-    void a_remark_that_was_stored_as_text_keeps_its_meaning(String text, Remark.Kind kind, String host) {
-        var remark = Remark.parse(text);
+    @Test
+    void a_text_without_a_kind_is_a_note_whatever_it_says() {
+        var plan = Plans.replace().withMoreNotes(List.of("WARNING: This plan ends an upgrade. For good."));
 
-        assertThat(remark.kind()).isEqualTo(kind);
-        assertThat(remark.host().orElse("")).isEqualTo(host);
-        assertThat(remark.text()).isEqualTo(text);
+        assertThat(plan.remarks().all().getLast().kind()).isEqualTo(Remark.Kind.NOTE);
+        assertThat(plan.finishesUpgrade()).isFalse();
     }
 
     @ParameterizedTest
@@ -43,7 +30,7 @@ class RemarkTest {
         var warned = noting(Remark.Kind.WARNING, "Take care.");
         var allowed = noting(Remark.Kind.FINAL_UPGRADE, "Take care.");
 
-        assertThat(allowed.remarks()).isEqualTo(warned.remarks());
+        assertThat(allowed.remarkTexts()).isEqualTo(warned.remarkTexts());
         assertThat(StoredJson.digestOfNew(allowed)).isNotEqualTo(StoredJson.digestOfNew(warned));
     }
 

@@ -70,7 +70,7 @@ final class RestoreToolSelectorTest {
         var action = new Action.RestoreData(at, "/var/lib/etcd", "a.db", tool, "etcd", "a", "", "", Scene.peer(1), 0);
         var anything = new Check.Anything();
         return Plans.replace()
-                .with(List.of(new Step(
+                .withSteps(List.of(new Step(
                         "Restore",
                         Risk.DISASTER,
                         "",

@@ -33,7 +33,7 @@ final class RecordedDeletionsTest {
     @Test
     void a_stored_snapshot_confirms_a_deletion_only_if_its_card_said_so() {
         var plain = plan("save-snapshot", new Check.Anything());
-        var warned = plain.withMoreRemarks(List.of(Remark.of(Remark.Kind.WARNING, "Most keys were deleted.")));
+        var warned = plain.withMoreRemarks(List.of(Remark.warning("Most keys were deleted.")));
 
         assertThat(RecordedDeletions.findGivenUp(RunProgress.of(run(plain, DONE))))
                 .isEmpty();

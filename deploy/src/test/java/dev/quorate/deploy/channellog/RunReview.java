@@ -49,9 +49,9 @@ final class RunReview {
                 .as("the card of %s", run.digest().brief());
         text.containsIgnoringCase(plan.title())
                 .contains(run.request().asker(), plan.ask().reason().orElseThrow());
-        plan.typedRemarks().wordsOfKind(Remark.Kind.CAUSE).forEach(cause -> text.contains(Post.flatten(cause)));
+        plan.remarks().wordsOfKind(Remark.Kind.CAUSE).forEach(cause -> text.contains(Post.flatten(cause)));
         text.contains("Risk:");
-        plan.typedRemarks().all().stream()
+        plan.remarks().all().stream()
                 .filter(Remark::isWarning)
                 .forEach(warning -> text.contains(Post.flatten(warning.words())));
         IntStream.rangeClosed(1, run.stepCount())

@@ -268,7 +268,7 @@ final class PageContentTest {
     void a_waiting_run_shows_its_warnings_under_risk() {
         stage.cluster("prod").databases().fill(300L << 20, 0, 400L << 20, 2L << 30);
         var run = stage.ask("prod", "defragment cluster", "of its size");
-        var warnings = stage.progress(run).plan().typedRemarks().all().stream().filter(Remark::isWarning);
+        var warnings = stage.progress(run).plan().remarks().all().stream().filter(Remark::isWarning);
 
         var facts = alice.get("/runs/" + run).body().split("</dl>", 2)[0];
         assertThat(warnings.map(warning -> warning.words().split("[`'\"=]", 2)[0]))

@@ -79,7 +79,7 @@ final class RecordTest {
                 plan.fingerprint(),
                 plan.start(),
                 plan.focus(),
-                plan.typedRemarks(),
+                plan.remarks(),
                 plan.steps());
 
         assertThat(EventText.nameClusterUnlessInTitle(named)).isEmpty();

@@ -24,6 +24,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -79,7 +80,7 @@ final class RecordedRun {
                 new Fingerprint(new TreeMap<>(Map.of("cluster", "cdf818194e3a8c32"))),
                 start,
                 List.of(new HostFocus(new Address(host), "etcd2.service", "/var/lib/etcd2")),
-                List.of(),
+                Remarks.NONE,
                 List.of(fence(host), remove()));
     }
 

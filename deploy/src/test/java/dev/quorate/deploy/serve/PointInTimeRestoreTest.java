@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
@@ -214,7 +215,8 @@ final class PointInTimeRestoreTest {
         var reached = bot.snapshots().getFirst().revision();
         assertThat(reached).isStrictlyBetween(start + 10, end);
         assertThat(bot.restoreKeys(ready, reached)).isEqualTo(client.keysAt(reached));
-        assertThat(ready.remarks()).anyMatch(remark -> remark.startsWith("WARNING") && remark.contains("is damaged"));
+        assertThat(ready.remarks())
+                .anyMatch(remark -> remark.isWarning() && remark.words().contains("is damaged"));
     }
 
     @Test
@@ -235,6 +237,7 @@ final class PointInTimeRestoreTest {
         bot.start();
 
         assertThat(bot.obtainReady("latest").remarks())
+                .map(Remark::text)
                 .anyMatch(remark -> remark.contains("interrupted after revision " + start))
                 .noneMatch(remark -> remark.contains("has no change after"));
     }
@@ -405,7 +408,7 @@ final class PointInTimeRestoreTest {
                         "loses all writes after",
                         "`restore cluster from " + snapshot + "`");
         assertThat(bot.obtain(snapshot)).isInstanceOf(SnapshotProvider.Ready.class);
-        assertThat(bot.obtainReady("latest").remarks().getFirst())
+        assertThat(bot.obtainReady("latest").remarks().getFirst().text())
                 .startsWith("WARNING: I cannot replay the change log");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.testing.Sample;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class RandomReplaysTest {
                 .isEqualTo(!missed.contains(revision));
         if (isRestorable) {
             var ready = bot.obtainReady(revision);
-            assertThat(ready.remarks()).noneMatch(remark -> remark.startsWith("WARNING"));
+            assertThat(ready.remarks()).noneMatch(Remark::isWarning);
             var restored = bot.restoreKeys(ready, revision);
             var expected = client.keysAt(revision);
             // A lease may have ended before the bot could ask for it.

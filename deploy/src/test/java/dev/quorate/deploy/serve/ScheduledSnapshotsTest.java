@@ -22,6 +22,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -378,7 +379,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                 Fingerprint.of(new ClusterState(PROD, clock.now(), List.of(), List.of(), List.of())),
                 new Arithmetic(List.of()),
                 List.of(),
-                List.of(),
+                Remarks.NONE,
                 List.of(send));
     }
 }

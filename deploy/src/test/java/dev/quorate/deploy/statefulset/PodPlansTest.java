@@ -72,7 +72,7 @@ final class PodPlansTest {
         assertThat(listActions(cluster, "remove member etcd-1"))
                 .contains("RemoveMember")
                 .doesNotContain("HoldPod", "SetAside", "RecreatePod");
-        assertThat(plan(cluster, "remove member etcd-1").remarks())
+        assertThat(plan(cluster, "remove member etcd-1").remarkTexts())
                 .anyMatch(remark ->
                         remark.startsWith("I do not change its pod or its data.") && remark.contains(REPLACE));
     }

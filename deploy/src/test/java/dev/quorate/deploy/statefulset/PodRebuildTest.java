@@ -172,7 +172,7 @@ final class PodRebuildTest {
             @Override
             public Planned plan(Ask ask, ClusterState seen) {
                 var plan = (Plan) restart.plan(ask, seen);
-                return plan.with(plan.steps().stream()
+                return plan.withSteps(plan.steps().stream()
                         .filter(step -> !(step.action() instanceof Action.MoveLeader))
                         .toList());
             }
@@ -222,7 +222,8 @@ final class PodRebuildTest {
                 .doesNotContain(TOOL);
         assertThat(cluster.allowRepairs().plan("restore cluster from 300"))
                 .isInstanceOfSatisfying(
-                        Plan.class, plan -> assertThat(plan.remarks()).contains("The data goes back to revision 300."));
+                        Plan.class,
+                        plan -> assertThat(plan.remarkTexts()).contains("The data goes back to revision 300."));
     }
 
     @Test

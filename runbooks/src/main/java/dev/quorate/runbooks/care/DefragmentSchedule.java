@@ -312,8 +312,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
 
     private Remark describeClientImpact() {
         if (now.health().quorum().healthy() == 1) {
-            return Remark.of(
-                    Remark.Kind.WARNING, "No other member is up, so all clients must wait during the defragmentation.");
+            return Remark.warning("No other member is up, so all clients must wait during the defragmentation.");
         }
         var longest = all.stream()
                 .map(MemberPause::duration)

@@ -45,10 +45,8 @@ public record MemberRestart(PlanContext now, Member member, Launcher place) {
         var voters = now.health().voters().size();
         var why = voters == 1 ? " is the only voting member" : " is one of only two voting members";
         return member.voter() && voters <= 2
-                ? Optional.of(Remark.of(
-                        Remark.Kind.NOTE,
-                        "This restart is an outage, because " + member.where() + why
-                                + ". Clients can neither read nor write until etcd has started again."))
+                ? Optional.of(Remark.note("This restart is an outage, because " + member.where() + why
+                        + ". Clients can neither read nor write until etcd has started again."))
                 : Optional.empty();
     }
 

@@ -210,19 +210,15 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         var line = VersionStep.line(step.to());
         var before = "install " + step.from() + " again and restart";
         return findFinalRestart()
-                .map(last -> Remark.of(
-                        Remark.Kind.WARNING,
-                        "The upgrade becomes final with the restart of "
-                                + last.place().address()
-                                + ", the last member to be upgraded. Until I stop that member, you can roll back:"
-                                + " say `abort`, " + before
-                                + ". `abort` alone does not change the version. After that restart, a rollback needs "
-                                + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
-                                + "a restore of this plan's snapshot."))
-                .orElseGet(() -> Remark.of(
-                        Remark.Kind.NOTE,
-                        "The upgrade becomes final when the last member starts with " + line
-                                + ". To roll back before then, " + before + "."));
+                .map(last -> Remark.warning("The upgrade becomes final with the restart of "
+                        + last.place().address()
+                        + ", the last member to be upgraded. Until I stop that member, you can roll back:"
+                        + " say `abort`, " + before
+                        + ". `abort` alone does not change the version. After that restart, a rollback needs "
+                        + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
+                        + "a restore of this plan's snapshot."))
+                .orElseGet(() -> Remark.note("The upgrade becomes final when the last member starts with " + line
+                        + ". To roll back before then, " + before + "."));
     }
 
     private static List<Remark> describePitfalls(VersionStep step) {
@@ -230,19 +226,16 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         var traps = new ArrayList<Remark>();
         switch (line) {
             case "3.5" ->
-                traps.add(Remark.of(
-                        Remark.Kind.NOTE, "etcd 3.5 logs in JSON. Alerts that match its old log lines stop working."));
+                traps.add(Remark.note("etcd 3.5 logs in JSON. Alerts that match its old log lines stop working."));
             case "3.6" ->
-                traps.add(Remark.of(
-                        Remark.Kind.WARNING,
+                traps.add(Remark.warning(
                         "etcd 3.6 has no v2 API. Clients that use it fail, such as Patroni with `etcd:` in place"
                                 + " of `etcd3:`."));
             default -> {}
         }
         if (DroppedFlags.by(step.to().major(), step.to().minor()).isEmpty()) {
-            traps.add(Remark.of(
-                    Remark.Kind.WARNING,
-                    "I do not know what changes with etcd " + line + ". Read its upgrade guide first."));
+            traps.add(
+                    Remark.warning("I do not know what changes with etcd " + line + ". Read its upgrade guide first."));
         }
         return traps;
     }
@@ -252,10 +245,8 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         var names = listIgnoredSettings(restart);
         return restart.versionChange()
                 .filter(_ -> !names.isEmpty())
-                .map(step -> Remark.of(
-                        Remark.Kind.WARNING,
-                        "etcd " + step.to() + " ignores these settings on "
-                                + restart.place().address() + ": " + String.join(", ", names) + "."));
+                .map(step -> Remark.warning("etcd " + step.to() + " ignores these settings on "
+                        + restart.place().address() + ": " + String.join(", ", names) + "."));
     }
 
     /// The next minor version starts with such a setting, and no longer does what it says.

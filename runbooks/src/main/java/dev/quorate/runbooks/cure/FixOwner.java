@@ -60,11 +60,10 @@ public final class FixOwner extends BuiltInRunbook {
                 + String.join(" and ", host.place().wrongDataOwners()) + ", but etcd runs as the user " + user + ".";
         var remarks = new ArrayList<>(List.of(
                 Remark.aboutHost(at.value(), Remark.Kind.MEMBER_DOWN, fault),
-                Remark.of(Remark.Kind.NOTE, "`abort` does not change the owner back.")));
+                Remark.note("`abort` does not change the owner back.")));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
             steps.add(host.unmaskStep());
-            remarks.add(Remark.of(
-                    Remark.Kind.NOTE, "This plan leaves etcd stopped. " + unsafe.why() + " " + unsafe.instead()));
+            remarks.add(Remark.note("This plan leaves etcd stopped. " + unsafe.why() + " " + unsafe.instead()));
         } else {
             steps.addAll(host.compareAndStartSteps());
         }

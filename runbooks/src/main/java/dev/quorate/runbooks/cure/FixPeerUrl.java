@@ -16,6 +16,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -168,6 +169,9 @@ public final class FixPeerUrl extends BuiltInRunbook {
                     + ".");
         }
         return now.planWithoutComparison(
-                "fix peer url of " + found.host() + " in " + now.ask().cluster(), List.of(), remarks, steps);
+                "fix peer url of " + found.host() + " in " + now.ask().cluster(),
+                List.of(),
+                Remarks.notes(remarks),
+                steps);
     }
 }

@@ -118,8 +118,7 @@ public final class MountDisk extends BuiltInRunbook {
                     "Mount " + mount.directory() + " on " + at,
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));
-            remarks.add(Remark.of(
-                    Remark.Kind.NOTE,
+            remarks.add(Remark.note(
                     "This plan mounts " + mount.device() + " at " + mount.directory() + ", as set in " + mount.source()
                             + ". Files that are in that directory now will be hidden by the mount, not deleted."
                             + " `abort` does not unmount the disk."));

@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -97,7 +98,7 @@ public final class MoveLeader extends BuiltInRunbook {
         return now.planWithoutComparison(
                 "move leader to " + next.where() + " in " + now.ask().cluster(),
                 List.of(),
-                List.of("Writes pause for a moment. The next election may choose another leader."),
+                Remarks.notes(List.of("Writes pause for a moment. The next election may choose another leader.")),
                 List.of(move));
     }
 }

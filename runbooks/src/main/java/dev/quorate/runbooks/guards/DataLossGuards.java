@@ -204,7 +204,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     }
 
     static List<Remark> noteStrandedWrites(ClusterState seen, Plan plan) {
-        return plan.typedRemarks().has(Remark.Kind.STRANDED_WRITES)
+        return plan.remarks().has(Remark.Kind.STRANDED_WRITES)
                 ? List.of()
                 : new KeptCopies(seen)
                         .stranded().stream()

@@ -61,7 +61,7 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                         seen.unit(at).filter(HostView.UnitFacts::isStartLocked).isPresent()))
                 .toList();
         var pass = new DependentUnitSteps(plan, hosts);
-        return plan.with(pass.steps()).withMoreRemarks(pass.riskRemarks()).withMoreRemarks(pass.followUpRemarks());
+        return plan.withSteps(pass.steps()).withMoreRemarks(pass.riskRemarks()).withMoreRemarks(pass.followUpRemarks());
     }
 
     private static int findLastStep(Plan plan, Address at, Predicate<Effects> which) {

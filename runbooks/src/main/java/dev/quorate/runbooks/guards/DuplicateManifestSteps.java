@@ -57,7 +57,7 @@ final class DuplicateManifestSteps {
                             ? "I move it to " + aside + "."
                             : "Move it out of that folder after this plan. That may restart etcd."));
         }
-        return plan.with(steps).remarking(remarks);
+        return plan.withSteps(steps).withMoreNotes(remarks);
     }
 
     private static List<Duplicate> findDuplicates(ClusterState seen) {

@@ -65,7 +65,8 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
                 })
                 .findFirst()
                 .map(learner -> plan(now, learner)
-                        .remarking(List.of(host + " is already a learner and has caught up, so I only promote it.")));
+                        .withMoreNotes(
+                                List.of(host + " is already a learner and has caught up, so I only promote it.")));
     }
 
     public static Plan plan(PlanContext now, Member learner) {

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -99,11 +100,11 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
                 seen.fingerprint(),
                 members,
                 List.of(),
-                List.of(
+                Remarks.notes(List.of(
                         "This is not yet the plan that you asked for. An earlier plan did not finish, and I must first"
                                 + " remove what it left behind: " + describeLeftovers(left)
                                 + ". When this plan is done, send your command again.",
-                        "This plan does not start or stop etcd, and does not change any data."),
+                        "This plan does not start or stop etcd, and does not change any data.")),
                 left.stream().flatMap(one -> steps(one).stream()).toList());
     }
 

@@ -98,7 +98,7 @@ public final class PlanPipeline {
         var suffix = FileTimestamp.suffix(now.seen());
         var planned = place.planJoin(now, refusals, bootstrap, start -> {
             var joining = plan.apply(new JoinSteps(place, peerUrl, now.health().id(), now.version(), start, suffix));
-            return joining instanceof Plan whole ? whole.remarking(start.remarks()) : joining;
+            return joining instanceof Plan whole ? whole.withMoreNotes(start.remarks()) : joining;
         });
         return HostGuards.requireVersion(
                 StartingVersion.of(now.version()),

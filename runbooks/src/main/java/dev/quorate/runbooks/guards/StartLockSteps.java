@@ -33,7 +33,7 @@ final class StartLockSteps {
                     .flatMap(EtcdHost::of)
                     .ifPresent(place -> steps.add(HostSteps.lockStart(place, StartLock.Reason.RETIRED, step.risk())));
         }
-        var locking = plan.with(steps);
+        var locking = plan.withSteps(steps);
         var remarks = new ArrayList<Remark>();
         locking.actions(Action.LockStart.class).forEach(lock -> remarks.add(describeLock(lock.lock())));
         findHostsLeftUnlocked(seen, locking).forEach(host -> remarks.add(describeReturn(host, seen)));
@@ -111,8 +111,7 @@ final class StartLockSteps {
                 .filter(host -> seen.unit(host)
                         .filter(HostView.UnitFacts::isStartLocked)
                         .isPresent())
-                .map(host -> Remark.of(
-                        Remark.Kind.NOTE,
+                .map(host -> Remark.note(
                         "An earlier plan has locked the start of etcd on " + host + ". This plan lifts that lock."));
     }
 }

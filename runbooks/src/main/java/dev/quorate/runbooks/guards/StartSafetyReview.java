@@ -48,7 +48,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
         return startStepNumbers()
                 .flatMap(number -> StartGate.warnOfFullMember(new PlannedStarts(plan).foreseen(number), seen).stream())
                 .findFirst()
-                .map(words -> reviewed.withMoreRemarks(List.of(Remark.of(Remark.Kind.WARNING, words))))
+                .map(words -> reviewed.withMoreRemarks(List.of(Remark.warning(words))))
                 .orElse(reviewed);
     }
 
@@ -97,7 +97,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
                 && plan.actions(Action.SaveSnapshot.class).findAny().isEmpty()) {
             steps.addFirst(new PlanContext(plan.ask(), seen, health).snapshotStep());
         }
-        return plan.with(steps)
+        return plan.withSteps(steps)
                 .withMoreRemarks(List.of(Remark.of(
                         Remark.Kind.FINAL_UPGRADE, "This plan ends an upgrade. " + last.why() + " " + last.instead())));
     }

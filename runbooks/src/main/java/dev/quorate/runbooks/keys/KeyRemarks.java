@@ -47,7 +47,8 @@ record KeyRemarks(Ask ask, Phrase phrase, DeletedKeys keys, Instant now) {
     Remarks forCard() {
         var remarks = new Remarks.Builder();
         remarks.add(Remark.Kind.KEYS, describeChanges() + describeContainer() + describeLeftOut());
-        remarks.addAll(keys.warnings());
+        keys.caveats()
+                .forEach(one -> remarks.add(one.isWarning() ? Remark.Kind.WARNING : Remark.Kind.NOTE, one.words()));
         if (countChangedAgain() > 0 && includesChanged()) {
             remarks.add(
                     Remark.Kind.DATA_RISK,

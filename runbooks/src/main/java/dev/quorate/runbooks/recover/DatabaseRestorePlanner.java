@@ -196,7 +196,7 @@ record DatabaseRestorePlanner(
                     : "I cannot read the WAL.";
             var warning = "Writes that are only in the write-ahead log (WAL) of " + chosenHost()
                     + " will be lost too. I cannot count them, because " + why;
-            return new Remarks(List.of(Remark.of(Remark.Kind.NOTE, kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
+            return new Remarks(List.of(Remark.note(kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
         }
         if (log.get().isEmpty()) {
             var words = loss + "All writes on " + chosenHost() + " are kept, up to revision " + revision() + ".";
@@ -204,7 +204,7 @@ record DatabaseRestorePlanner(
         }
         var warning = "The database on " + chosenHost() + " is behind its write-ahead log (WAL). It lacks "
                 + log.get().describe() + ", which will be lost too. The WAL is moved aside, not deleted.";
-        return new Remarks(List.of(Remark.of(Remark.Kind.NOTE, kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
+        return new Remarks(List.of(Remark.note(kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
     }
 
     private long revision() {

@@ -40,7 +40,7 @@ record ForceNewClusterRemarks(ForceNewClusterPlanner planner, ClusterWithoutQuor
                 .orElseGet(() -> new Remarks(
                         cluster.survivors().isEmpty()
                                 ? List.of()
-                                : List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
+                                : List.of(Remark.note(cluster.describeSurvivors())))));
         if (chosen.isLearner(cluster.seen())) {
             remarks.add(chosen.address() + " is a learner, and etcd cannot start a learner alone."
                     + " So I first make it a voter by adding an entry to its write-ahead log.");

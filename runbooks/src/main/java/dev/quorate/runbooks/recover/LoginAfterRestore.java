@@ -22,15 +22,14 @@ record LoginAfterRestore(Snapshot snapshot, Clients clients) {
     Optional<Remark> warning() {
         if (snapshot.login() instanceof SnapshotLogin.NotNeeded(var isNeededNow)
                 && (isNeededNow || clients.mustLogIn())) {
-            return Optional.of(Remark.of(
-                    Remark.Kind.WARNING,
+            return Optional.of(Remark.warning(
                     "Authentication is off in this snapshot, so a copy with authentication on is restored."
                             + " It has the snapshot's users, and my own user with the role root."
                             + " Clients whose users or passwords are newer stay out until you add those again."));
         }
         return describeLockout()
                 .map(why -> why + ". Clients also need the passwords from the time of the snapshot.")
-                .map(text -> Remark.of(Remark.Kind.WARNING, text));
+                .map(text -> Remark.warning(text));
     }
 
     Remarks remarks() {

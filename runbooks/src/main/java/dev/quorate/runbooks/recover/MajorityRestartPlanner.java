@@ -166,12 +166,10 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         var intact = survivors.stream().filter(this::hasOriginalData).toList();
         var ofAll = " of " + Amounts.count(cluster.voterCount(), "member");
         return cluster.isMajority(intact)
-                ? Remark.of(
-                        Remark.Kind.NOTE,
-                        survivors.size() + ofAll
-                                + " still have their data (" + Amounts.list(SurvivingMember.hostsOf(survivors))
-                                + "), so the cluster does not need to be rebuilt. This plan gets them running together"
-                                + " again. Nothing is lost.")
+                ? Remark.note(survivors.size() + ofAll
+                        + " still have their data (" + Amounts.list(SurvivingMember.hostsOf(survivors))
+                        + "), so the cluster does not need to be rebuilt. This plan gets them running together"
+                        + " again. Nothing is lost.")
                 : Remark.of(
                         Remark.Kind.DATA_RISK,
                         (intact.isEmpty()

@@ -200,11 +200,9 @@ record NewClusterSteps(
     Remarks bootWarnings() {
         return new Remarks(ClusterWithoutQuorum.machinesAmong(cluster.usableHosts()).stream()
                 .filter(place -> !canBeEnabled(place))
-                .map(place -> Remark.of(
-                        Remark.Kind.WARNING,
-                        place.unit().name() + " on " + place.address() + " is "
-                                + place.unit().enablement()
-                                + ", so I cannot disable it. Do not reboot that host during the run."))
+                .map(place -> Remark.warning(place.unit().name() + " on " + place.address() + " is "
+                        + place.unit().enablement()
+                        + ", so I cannot disable it. Do not reboot that host during the run."))
                 .toList());
     }
 

@@ -42,7 +42,7 @@ record RejoinPlanner(
             List<JoinSteps> joined,
             Function<List<JoinSteps>, Plan> whole) {
         if (joined.size() == places.size()) {
-            return whole.apply(joined).remarking(JoinSteps.remarks(joined));
+            return whole.apply(joined).withMoreNotes(JoinSteps.remarks(joined));
         }
         var next = places.get(joined.size());
         return next.planRejoin(cluster.seen(), refusals, bootstrapSettings(next, joined), version, replay, start -> {

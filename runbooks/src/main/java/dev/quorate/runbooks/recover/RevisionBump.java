@@ -31,9 +31,7 @@ record RevisionBump(ClusterWithoutQuorum cluster, List<Launcher> founders, NewCl
 
     Remarks remarks() {
         return new Remarks(findHostWithOldTool()
-                .map(place -> List.of(
-                        Remark.of(Remark.Kind.WARNING, warnOfLowerRevisions()),
-                        Remark.of(Remark.Kind.NOTE, explainNoBump(place))))
+                .map(place -> List.of(Remark.warning(warnOfLowerRevisions()), Remark.note(explainNoBump(place))))
                 .orElseGet(() -> List.of(Remark.of(Remark.Kind.DETAIL, describeBump()))));
     }
 

@@ -158,19 +158,17 @@ record SnapshotRestorePlanner(
     private Stream<Remark> describeAlarms(List<Launcher> places) {
         return snapshot.alarms().stream().map(Alarm::kind).distinct().map(kind -> switch (kind) {
             case NOSPACE ->
-                Remark.of(
-                        Remark.Kind.NOTE,
-                        "The snapshot has a NOSPACE alarm, which I disarm. If the restored database ("
-                                + Amounts.bytes(snapshot.bytes()) + ") fills the quota of "
-                                + Amounts.bytes(StoredAlarms.smallestQuota(places))
-                                + ", the alarm stays. Then etcd refuses writes until you free space; `health` says"
-                                + " how.");
+                Remark.note("The snapshot has a NOSPACE alarm, which I disarm. If the restored database ("
+                        + Amounts.bytes(snapshot.bytes()) + ") fills the quota of "
+                        + Amounts.bytes(StoredAlarms.smallestQuota(places))
+                        + ", the alarm stays. Then etcd refuses writes until you free space; `health` says"
+                        + " how.");
             case CORRUPT ->
                 Remark.of(
                         Remark.Kind.DATA_RISK,
                         "The snapshot has a CORRUPT alarm. The members had different data when it was saved, so"
                                 + " it may hold the wrong data. I disarm the alarm, and all members get this data.");
-            case UNKNOWN -> Remark.of(Remark.Kind.NOTE, "The snapshot has an alarm that I do not know. I disarm it.");
+            case UNKNOWN -> Remark.note("The snapshot has an alarm that I do not know. I disarm it.");
         });
     }
 
@@ -240,23 +238,18 @@ record SnapshotRestorePlanner(
                                     : "newer data than this restore."));
         }
         if (BlockingFindings.findDatabaseDamage(one.address(), cluster.seen()).isPresent()) {
-            return Remark.of(
-                    Remark.Kind.NOTE,
+            return Remark.note(
                     "etcd cannot start from the data on " + one.address() + ". This plan moves that data aside.");
         }
         var warnings = new SnapshotWarnings(snapshot, cluster.seen(), moment);
         if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {
-            return Remark.of(
-                    Remark.Kind.NOTE,
-                    one.address() + " has data from after the keys were deleted: " + one.describeDataExtent()
-                            + ". This plan moves that data aside, including all writes since the deletion.");
+            return Remark.note(one.address() + " has data from after the keys were deleted: " + one.describeDataExtent()
+                    + ". This plan moves that data aside, including all writes since the deletion.");
         }
         var isLess = one.copy().filter(warnings.restoredData()::isAheadOf).isPresent();
         return isLess
-                ? Remark.of(
-                        Remark.Kind.NOTE,
-                        one.address() + " has older data than the snapshot: " + one.describeDataExtent()
-                                + ". This plan moves that data aside.")
+                ? Remark.note(one.address() + " has older data than the snapshot: " + one.describeDataExtent()
+                        + ". This plan moves that data aside.")
                 : Remark.of(
                         Remark.Kind.DATA_RISK,
                         one.describe() + ". That data may be newer than the snapshot, so "

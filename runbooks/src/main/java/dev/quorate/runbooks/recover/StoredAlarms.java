@@ -57,10 +57,8 @@ record StoredAlarms(Ask ask, List<SurvivingMember> goingOn) {
                                             + " itself may be the corrupt member. I disarm the alarm, and all"
                                             + " members get this data. If you trust a snapshot more, ask `restore"
                                             + " cluster from SNAPSHOT`.")
-                            : Remark.of(
-                                    Remark.Kind.NOTE,
-                                    "The data has a CORRUPT alarm. I disarm it once no member with"
-                                            + " different data is left."));
+                            : Remark.note("The data has a CORRUPT alarm. I disarm it once no member with"
+                                    + " different data is left."));
         }
         return remarks.build();
     }

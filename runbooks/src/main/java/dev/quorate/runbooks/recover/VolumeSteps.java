@@ -123,13 +123,9 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
     Remark describeSource(SurvivingMember chosen) {
         var unread = "I read the volume of " + chosen.address() + " only after the approval. ";
         var revision = expectedRevision(chosen);
-        return Remark.of(
-                Remark.Kind.NOTE,
-                unread + "I halt before I move any data if that volume is empty or damaged, "
-                        + (DataPresence.ofDatabase(revision).hasData()
-                                ? "if it ends before revision " + revision + ", "
-                                : "")
-                        + "or if another pod that is down has newer data.");
+        return Remark.note(unread + "I halt before I move any data if that volume is empty or damaged, "
+                + (DataPresence.ofDatabase(revision).hasData() ? "if it ends before revision " + revision + ", " : "")
+                + "or if another pod that is down has newer data.");
     }
 
     /// Pods with new claims count as empty, but a majority of them may have served between two observations.

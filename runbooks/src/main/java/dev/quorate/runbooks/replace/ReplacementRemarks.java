@@ -67,20 +67,17 @@ final class ReplacementRemarks {
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
     private static Optional<Remark> adviseOnManualStart(Copies copies, EtcdHost place, HostView.DataDirectory data) {
         if (copies.seen().holdsOutdatedLog(place.address())) {
-            return Optional.of(Remark.of(
-                    Remark.Kind.NOTE,
-                    "The data on " + place.address()
-                            + data.database()
-                                    .map(stored -> " (revision " + stored.revision() + ")")
-                                    .orElse("")
-                            + " is from before a restore of the cluster, so etcd cannot rejoin with that data."
-                            + " This plan moves that data aside, and does not delete it."));
+            return Optional.of(Remark.note("The data on " + place.address()
+                    + data.database()
+                            .map(stored -> " (revision " + stored.revision() + ")")
+                            .orElse("")
+                    + " is from before a restore of the cluster, so etcd cannot rejoin with that data."
+                    + " This plan moves that data aside, and does not delete it."));
         }
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
 
         if (place.unit().crashLoops()) {
-            return log.map(_ -> Remark.of(
-                    Remark.Kind.NOTE,
+            return log.map(_ -> Remark.note(
                     "etcd on " + place.address() + " is in a crash loop. If somebody restored an old copy of its"
                             + " data directory, do not start etcd from that copy by hand, because that can lose"
                             + " acknowledged writes. This plan does not use the old data."));
@@ -98,7 +95,7 @@ final class ReplacementRemarks {
         // A milder cure for this host has named the start already. Only a doubt adds to it.
         return log.map(_ -> isConfirmed && !DataLossGuards.isOlderCopy(data)
                 ? Remark.aboutHost(place.address().value(), Remark.Kind.MEMBER_DOWN, words)
-                : Remark.of(Remark.Kind.NOTE, words));
+                : Remark.note(words));
     }
 
     private static String describeCause(ClusterHealth.Clear health, Member failed, Launcher place) {

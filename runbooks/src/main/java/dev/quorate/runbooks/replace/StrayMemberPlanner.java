@@ -102,7 +102,7 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
                 seen.fingerprint(),
                 plan.start(),
                 plan.focus(),
-                plan.typedRemarks(),
+                plan.remarks(),
                 plan.steps());
     }
 }

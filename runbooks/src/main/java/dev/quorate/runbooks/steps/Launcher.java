@@ -137,7 +137,7 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
 
     /// What the approver of a plan that stops this etcd must know.
     default Remarks remarks() {
-        return new Remarks(List.of());
+        return Remarks.NONE;
     }
 
     default Address address() {

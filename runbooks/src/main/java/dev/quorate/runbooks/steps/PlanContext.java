@@ -110,10 +110,6 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Makes the plan with the comparison of data as its last step, where more than one voter is left to compare.
-    public Plan plan(String title, List<HostFocus> places, List<String> words, List<Step> changes) {
-        return plan(title, places, Remarks.parseAll(words), changes);
-    }
-
     public Plan plan(String title, List<HostFocus> places, Remarks words, List<Step> changes) {
         var steps = new ArrayList<>(changes);
         var healthy = forecast(changes).last().healthy();
@@ -129,10 +125,6 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// For steps that leave the members as they are.
-    public Plan planWithoutComparison(String title, List<HostFocus> places, List<String> words, List<Step> steps) {
-        return planWithoutComparison(title, places, Remarks.parseAll(words), steps);
-    }
-
     public Plan planWithoutComparison(String title, List<HostFocus> places, Remarks words, List<Step> steps) {
         var focus = new ArrayList<>(places);
         var remarks = new Remarks.Builder();

@@ -109,7 +109,8 @@ final class OnlyMemberTest {
                 .request()
                 .plan();
         assertThat(plan.risk()).isEqualTo(Risk.CHANGING);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("is a copy, and has every write that I know"));
+        assertThat(plan.remarkTexts())
+                .anyMatch(remark -> remark.contains("is a copy, and has every write that I know"));
         var told = bot.told();
         bot.approve(StoredJson.digestOfNew(plan).brief());
 

@@ -254,7 +254,7 @@ class RestartMembersTest {
                 .filteredOn(Step::pointOfNoReturn)
                 .extracting(Step::title)
                 .containsExactly("Start etcd2.service on 10.0.1.2");
-        assertThat(String.join("\n", plan.remarks()))
+        assertThat(String.join("\n", plan.remarkTexts()))
                 .contains("The upgrade becomes final with the restart of 10.0.1.2,", "no v2 API");
         assertThat(bot.answer("alice", "version")).contains("3.6.17").doesNotContain("3.5.36");
     }
@@ -266,7 +266,7 @@ class RestartMembersTest {
         runs("restart member 10.0.1.3", RunState.DONE);
 
         install("3.5.36", 1);
-        assertThat(plan("restart member 10.0.1.1").remarks())
+        assertThat(plan("restart member 10.0.1.1").remarkTexts())
                 .anyMatch(words -> words.contains("downgrades from 3.6.17"));
         install("3.6.17", 2);
         assertThat(plan("restart member 10.0.1.2").risk()).isEqualTo(Risk.DESTRUCTIVE);

@@ -77,7 +77,7 @@ final class StopMemberTest {
         var plan = planOf("stop member node2");
 
         assertThat(plan.risk()).isEqualTo(Risk.CHANGING);
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark -> remark.contains("2 of 3 members are up, and one more failure stops it"));
     }
 

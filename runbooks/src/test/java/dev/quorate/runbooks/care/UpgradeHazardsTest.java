@@ -57,7 +57,7 @@ final class UpgradeHazardsTest {
     @Test
     void a_restart_that_may_end_an_alarm_only_warns() {
         for (var call : restarts(scene("3.6.2", "3.6.2").alarm(Scene.id(2), Alarm.Kind.NOSPACE))) {
-            assertThat(call.plan().remarks()).anyMatch(remark -> remark.contains("may panic at its next start"));
+            assertThat(call.plan().remarkTexts()).anyMatch(remark -> remark.contains("may panic at its next start"));
         }
     }
 

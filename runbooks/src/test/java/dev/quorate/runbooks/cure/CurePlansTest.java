@@ -119,7 +119,7 @@ class CurePlansTest {
         var plan = start(stop(withoutQuorum(), 1, 41));
 
         assertThat(plan.steps().getLast().after()).isInstanceOf(HostCheck.Runs.class);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("does not bring the quorum back"));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains("does not bring the quorum back"));
     }
 
     @Test

@@ -263,7 +263,7 @@ class SpaceRunsTest {
         assertThat(bot.plan("defragment member 10.0.1.2")).isNotEmpty();
 
         fillFor("free space");
-        assertThat(bot.card("alice", "free space").plan().remarks())
+        assertThat(bot.card("alice", "free space").plan().remarkTexts())
                 .anyMatch(remark -> remark.contains("10.0.1.1 stays the leader"));
     }
 

@@ -208,7 +208,7 @@ class DiagnoseTest {
                 .card()
                 .request()
                 .plan()
-                .remarks();
+                .remarkTexts();
     }
 
     private Report report() {

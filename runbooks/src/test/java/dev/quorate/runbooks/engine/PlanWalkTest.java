@@ -138,7 +138,7 @@ class PlanWalkTest {
             @Override
             public Planned plan(Ask ask, ClusterState seen) {
                 var plan = (Plan) restart.plan(ask, seen);
-                return plan.with(edit.apply(plan.steps()));
+                return plan.withSteps(edit.apply(plan.steps()));
             }
         }));
         bot.start();

@@ -79,7 +79,7 @@ final class ProvenRestoreTest {
 
     private static String said(Plan plan, Snapshot... snapshots) {
         var seen = new ClusterState(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
-        return new RestoreTestRemark(seen).addTo(plan).remarks().getLast();
+        return new RestoreTestRemark(seen).addTo(plan).remarkTexts().getLast();
     }
 
     private static Snapshot drilled(Proof.Kind kind, int hoursOld, int hoursAgo) {

@@ -166,7 +166,7 @@ class SecondFaultTest {
         assertThat(plan.risk()).isEqualTo(Risk.DESTRUCTIVE);
         assertThat(plan.step(1).action()).isInstanceOf(Action.SaveSnapshot.class);
         assertThat(plan.steps().getLast().pointOfNoReturn()).isTrue();
-        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("WARNING: This plan ends an upgrade. "));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.startsWith("WARNING: This plan ends an upgrade. "));
         runs(ask, RunState.DONE);
         assertThat(clusterVersion()).contains("3.6");
     }
@@ -202,7 +202,7 @@ class SecondFaultTest {
         upgrade(1, 2);
         bot.cluster.wipeMemberData(3);
 
-        assertThat(preview("replace member 10.0.1.3").remarks())
+        assertThat(preview("replace member 10.0.1.3").remarkTexts())
                 .anyMatch(remark -> remark.contains("The removal of 10.0.1.3 makes the upgrade to 3.6 final"));
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.PlanPipeline;
@@ -53,6 +54,6 @@ public final class RelieveMember implements Runbook {
                     "Ask `health`: it takes another healthy voter, and etcd 3.");
         }
         var title = "relieve member " + member.where() + " in " + now.ask().cluster();
-        return now.plan(title, List.of(), List.of(), List.of(now.moveLeaderFrom(member)));
+        return now.plan(title, List.of(), Remarks.NONE, List.of(now.moveLeaderFrom(member)));
     }
 }

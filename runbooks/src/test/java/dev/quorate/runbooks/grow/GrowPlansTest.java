@@ -33,7 +33,7 @@ class GrowPlansTest {
     @Test
     void the_second_proxy_makes_the_number_odd_again() {
         var plan = promoting(SceneFactory.OLD, 4);
-        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("Add one more member afterwards"));
+        assertThat(plan.remarkTexts()).noneMatch(remark -> remark.contains("Add one more member afterwards"));
         assertThat(plan.forecast().last()).hasToString("5/5/3");
     }
 

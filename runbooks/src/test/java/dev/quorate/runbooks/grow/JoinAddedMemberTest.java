@@ -92,7 +92,7 @@ class JoinAddedMemberTest {
 
     @Test
     void a_successor_joins_while_the_host_of_its_predecessor_is_gone() {
-        assertThat(start(4, addedWithoutQuorum(3, 3)).plan().remarks())
+        assertThat(start(4, addedWithoutQuorum(3, 3)).plan().remarkTexts())
                 .anyMatch(remark -> remark.startsWith("10.0.1.3 stays down"));
     }
 
@@ -162,7 +162,7 @@ class JoinAddedMemberTest {
             var plan = bot.card("alice", "start member 10.0.1.2 because it strays")
                     .request()
                     .plan();
-            assertThat(plan.typedRemarks().has(Remark.Kind.LOSES_WRITES)).isTrue();
+            assertThat(plan.remarks().has(Remark.Kind.LOSES_WRITES)).isTrue();
             bot.approve(StoredJson.digestOfNew(plan).brief());
             bot.awaits(RunState.DONE);
             assertThat(machines.served()).singleElement().isEqualTo(real);

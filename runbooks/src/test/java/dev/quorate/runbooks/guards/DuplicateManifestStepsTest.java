@@ -39,7 +39,7 @@ final class DuplicateManifestStepsTest {
         assertThat(plan.step(3).action()).isEqualTo(new Action.MoveManifest(Scene.address(2), COPY, aside));
         assertThat(((Undo.By) plan.step(3).undo()).actions())
                 .containsExactly(new Action.MoveManifest(Scene.address(2), aside, COPY));
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains(COPY) && remark.contains(aside));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains(COPY) && remark.contains(aside));
     }
 
     @Test
@@ -58,7 +58,7 @@ final class DuplicateManifestStepsTest {
     void a_copy_on_another_node_is_named_and_left_alone() {
         var plan = replacing(wiped().host(3, host -> pod(host, SAME))).plan();
         assertThat(moves(plan)).isEmpty();
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains(COPY + " on 10.0.1.3"));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains(COPY + " on 10.0.1.3"));
     }
 
     @Test
@@ -96,7 +96,7 @@ final class DuplicateManifestStepsTest {
                 new Undo.NotNeeded(),
                 30));
 
-        assertThat(moves((Plan) DuplicateManifestSteps.addTo(scene.state(), plain.with(steps))))
+        assertThat(moves((Plan) DuplicateManifestSteps.addTo(scene.state(), plain.withSteps(steps))))
                 .singleElement()
                 .extracting(Step::undo)
                 .isEqualTo(new Undo.NotNeeded());

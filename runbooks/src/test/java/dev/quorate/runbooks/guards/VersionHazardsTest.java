@@ -53,7 +53,7 @@ final class VersionHazardsTest {
         assertThat(removing(2, running(3, "3.6.2").silent(2)))
                 .isInstanceOfSatisfying(
                         Plan.class,
-                        plan -> assertThat(plan.remarks())
+                        plan -> assertThat(plan.remarkTexts())
                                 .contains("WARNING: etcd 3.6.2 may panic at its next start if a member that joined"
                                         + " as a learner has been removed (etcd-io/etcd#20340)."
                                         + " Install 3.6.4 or newer on every member before you restart one."));

@@ -180,7 +180,7 @@ final class MemoryBot implements ChatPort.Live {
                             plan.title(),
                             plan.steps().size(),
                             card.request().rule().approvals(),
-                            plan.remarks()));
+                            plan.remarkTexts()));
                 }
             }
             case Notice.StepChanged(_, var plan, var mark, var state, var text) ->

@@ -66,7 +66,7 @@ final class RebuildStage implements AutoCloseable {
     }
 
     List<String> remarks() {
-        return bot.newestRun().plan().remarks();
+        return bot.newestRun().plan().remarkTexts();
     }
 
     void assertServesAllWrites(int members) {

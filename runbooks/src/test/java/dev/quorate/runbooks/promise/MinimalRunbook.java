@@ -12,6 +12,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
@@ -73,7 +74,7 @@ final class MinimalRunbook implements Runbook {
                 seen.fingerprint(),
                 Arithmetic.of(health),
                 List.of(new HostFocus(host, UNIT, "/var/lib/etcd2")),
-                List.of(),
+                Remarks.NONE,
                 List.of(save, change));
     }
 }

@@ -164,7 +164,7 @@ class EverywhereTest {
         assertThat(plan.actions(Action.StartAlone.class).map(Action.StartAlone::host))
                 .containsExactly(Scene.address(4));
         assertThat(plan.actions(Action.SetAside.class)).hasSize(3);
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark ->
                         remark.startsWith("WARNING: The running members have lost data") && remark.contains(both));
         assertThat(plan.forecast().last().voters()).isEqualTo(4);

@@ -62,7 +62,7 @@ class FurthestCopyTest {
         var scene = allStoppedTwoEmpty()
                 .host(1, host -> host.database = host.database.map(stored -> stored.alarmed(alarms)));
 
-        assertThat(String.join("\n", asking("10.0.1.1", scene).plan().remarks()))
+        assertThat(String.join("\n", asking("10.0.1.1", scene).plan().remarkTexts()))
                 .contains("The data has a NOSPACE alarm", "CORRUPT alarm, and 10.0.1.1 itself may be");
     }
 
@@ -138,7 +138,7 @@ class FurthestCopyTest {
                         "Verify that no other host has newer data",
                         "Back up /var/lib/etcd2/member on 10.0.1.1")
                 .contains("Start etcd2.service on 10.0.1.1 as a one-member cluster");
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .contains("WARNING: The running members have lost data that 10.0.1.1 still has: the running"
                         + " cluster has revision 1, while 10.0.1.1 has revision 290. I stop the running members."
                         + " Anything that clients wrote to them since that loss will not be in the recovered"
@@ -163,7 +163,7 @@ class FurthestCopyTest {
     void two_empty_members_are_not_started_together_with_the_one_that_has_the_data() {
         var plan = asking("10.0.1.1", allStoppedTwoEmpty()).plan();
         assertThat(plan.title()).isEqualTo("recover cluster prod-eu from 10.0.1.1");
-        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("Nothing is lost"));
+        assertThat(plan.remarkTexts()).noneMatch(remark -> remark.contains("Nothing is lost"));
     }
 
     /// A mask ends with the next boot.
@@ -218,7 +218,7 @@ class FurthestCopyTest {
     }
 
     private static String remarks(Plan plan) {
-        return String.join("\n", plan.remarks());
+        return String.join("\n", plan.remarkTexts());
     }
 
     private static EndpointView.Status old(EndpointView.Status status) {

@@ -38,7 +38,7 @@ class KeptCopiesTest {
     private static List<String> recovery(Scene scene) {
         return new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
                 .plan()
-                .remarks();
+                .remarkTexts();
     }
 
     @Test

@@ -59,7 +59,7 @@ class RecoverPlansTest {
     @Test
     void a_version_that_panics_on_learners_is_named_before_anything_is_stopped() {
         var scene = new SceneFactory(Flavor.ETCD2, "http", "3.4.13").loneSurvivor(3);
-        assertThat(recovering("10.0.1.1", scene).remarks())
+        assertThat(recovering("10.0.1.1", scene).remarkTexts())
                 .anyMatch(
                         remark -> remark.startsWith("WARNING: etcd 3.4.13 panics at a start with `--force-new-cluster`")
                                 && remark.contains("install 3.4.14 or later on 10.0.1.1 first"));
@@ -141,7 +141,7 @@ class RecoverPlansTest {
             host.end = Optional.of(new LogEnd(7, 90, 90, 7, false));
         });
         var plan = recovering("10.0.1.1 lost 10.0.1.5", scene);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("are kept, even unacknowledged ones"));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains("are kept, even unacknowledged ones"));
         Golden.matches("recover-best-of-five", PlanText.of(plan));
     }
 

@@ -80,7 +80,7 @@ class RestoreTest {
         var old = lost(new SceneFactory(Flavor.ETCD2, "http", "3.5.16")).host(2, host -> says(host, "3.5.9"));
         var plan = new RunbookCall(new RestoreCluster(), LATEST, old).plan();
         assertThat(PlanText.of(plan)).doesNotContain("--bump-revision");
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .contains("/usr/bin/etcdutl 3.5.9 on 10.0.1.2 is too old to keep the revision from going back in"
                         + " a restore; if you cannot restart the clients afterwards, upgrade etcd to 3.4.27,"
                         + " 3.5.10 or newer before the restore.");
@@ -186,7 +186,7 @@ class RestoreTest {
                         "was at revision 5000",
                         "This plan stops the members that are serving clients now",
                         "Clients cannot write from step");
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark -> remark.startsWith("I raise the revision of the restored cluster to 1000005000"));
     }
 

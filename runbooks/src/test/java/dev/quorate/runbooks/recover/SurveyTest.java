@@ -212,7 +212,7 @@ final class SurveyTest {
                 .containsSubsequence(
                         "Move the data in /var/lib/etcd2 aside on 10.0.1.2",
                         "Back up /var/lib/etcd2/member on 10.0.1.1");
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("gives up the data on 10.0.1.2"));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains("gives up the data on 10.0.1.2"));
     }
 
     @Test

@@ -80,9 +80,11 @@ final class UpgradeByRecoveryTest {
         scene.host(1, host -> host.installed = Optional.empty());
         var warned = call.plan();
 
-        assertThat(known.remarks()).noneMatch(remark -> remark.startsWith("WARNING: This plan may end an upgrade. "));
+        assertThat(known.remarkTexts())
+                .noneMatch(remark -> remark.startsWith("WARNING: This plan may end an upgrade. "));
         assertThat(loneStart(known, scene)).isInstanceOf(StartVerdict.Unknown.class);
-        assertThat(warned.remarks()).anyMatch(remark -> remark.startsWith("WARNING: This plan may end an upgrade. "));
+        assertThat(warned.remarkTexts())
+                .anyMatch(remark -> remark.startsWith("WARNING: This plan may end an upgrade. "));
         assertThat(loneStart(warned, scene)).isEqualTo(new StartVerdict.Safe());
     }
 

@@ -230,7 +230,7 @@ final class RenewCertificatesTest {
         assertThat(plan.actions(Action.InstallCertificates.class)).hasSize(3);
         assertThat(plan.actions(Action.RenewWithCommand.class).map(Action.RenewWithCommand::host))
                 .containsExactly(Scene.address(1), Scene.address(3));
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark -> remark.contains("10.0.1.2") && remark.contains("expire on 2027-11-22"));
     }
 

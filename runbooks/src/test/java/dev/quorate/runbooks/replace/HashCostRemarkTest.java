@@ -60,9 +60,9 @@ class HashCostRemarkTest {
 
     @Test
     void the_card_says_that_writes_wait_while_it_is_compared() {
-        assertThat(replacing(300).remarks())
+        assertThat(replacing(300).remarkTexts())
                 .contains("Writes pause while I compare the data, because each member in turn reads its whole"
                         + " database (300 MiB in use). The pause is longer on a slow disk.");
-        assertThat(replacing(64).remarks()).noneMatch(remark -> remark.contains("writes wait"));
+        assertThat(replacing(64).remarkTexts()).noneMatch(remark -> remark.contains("writes wait"));
     }
 }

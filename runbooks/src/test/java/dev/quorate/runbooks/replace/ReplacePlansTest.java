@@ -148,7 +148,7 @@ class ReplacePlansTest {
         var scene = dead(3).host(1, host -> host.environment.put("ETCD_STRICT_RECONFIG_CHECK", "false"))
                 .host(3, host -> host.skew = Duration.ofSeconds(-90));
         var plan = plan("10.0.1.2", scene.state());
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark -> remark.startsWith("strict-reconfig-check is off on 10.0.1.1"))
                 .anyMatch(remark -> remark.equals("The clock of 10.0.1.3 is 1 min 30 s off from mine."));
         Golden.matches("replace-strict-check-off", PlanText.of(plan));

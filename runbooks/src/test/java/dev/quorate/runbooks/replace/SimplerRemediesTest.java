@@ -362,7 +362,7 @@ class SimplerRemediesTest {
                         "Promote the learner at 10.0.1.4 to voter",
                         "Verify that 3 members are healthy",
                         "Compare the data of all members");
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anySatisfy(remark -> assertThat(remark).contains("Next, ask `replace member 10.0.1.2`"));
     }
 

@@ -89,7 +89,7 @@ class UniqueDataTest {
                 .host(1, host -> host.holds(298, 20, Shared.UNKNOWN));
         assertThat(new RunbookCall(new RemoveMember(), "remove member 10.0.1.4", scene.learner(4))
                         .plan()
-                        .remarks())
+                        .remarkTexts())
                 .contains("WARNING: 10.0.1.1 has data that the cluster lacks: the running cluster has revision 1,"
                         + " while 10.0.1.1 has revision 298 (last written 01:32 UTC). Keep etcd stopped there."
                         + " A recovery rebuilds the cluster from that data. Ask `recover cluster from 10.0.1.1`.");
@@ -105,7 +105,7 @@ class UniqueDataTest {
         });
         assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                         .plan()
-                        .remarks())
+                        .remarkTexts())
                 .contains("The write-ahead log on 10.0.1.2 is intact, and the cluster has all of its writes."
                         + " If etcd was only stopped, `restart member 10.0.1.2` may be"
                         + " enough, and loses no data.");
@@ -129,7 +129,7 @@ class UniqueDataTest {
                         "\n",
                         new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                                 .plan()
-                                .remarks()))
+                                .remarkTexts()))
                 .contains("I cannot confirm that the cluster has the last writes of 10.0.1.2 (revision 20)")
                 .doesNotContain("has all of its writes", "loses no data");
     }
@@ -141,7 +141,7 @@ class UniqueDataTest {
                 new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene),
                 new RunbookCall(new RemoveMember(), "remove member 10.0.1.2", scene),
                 new RunbookCall(new RestartMember(), "restart member 10.0.1.2", scene))) {
-            assertThat(String.join("\n", asking.plan().remarks()))
+            assertThat(String.join("\n", asking.plan().remarkTexts()))
                     .contains("I cannot confirm that the cluster has the last writes of 10.0.1.2");
         }
     }
@@ -153,7 +153,7 @@ class UniqueDataTest {
                 Scene.of(3).silent(2).host(2, SceneHost::crashLoops).host(2, host -> host.holds(20, 20, Shared.YES));
         assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                         .plan()
-                        .remarks())
+                        .remarkTexts())
                 .noneMatch(remark -> remark.contains("loses no data"))
                 .anyMatch(remark -> remark.startsWith("etcd on 10.0.1.2 is in a crash loop. ")
                         && remark.contains("do not start etcd from that copy"));

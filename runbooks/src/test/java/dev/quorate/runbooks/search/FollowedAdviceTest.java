@@ -145,8 +145,8 @@ class FollowedAdviceTest {
                 yield proposed.find() ? Optional.of(proposed.group(1)) : Optional.empty();
             }
             case Plan plan -> {
-                told.add(plan.title() + ": " + plan.remarks());
-                if (plan.remarks().stream()
+                told.add(plan.title() + ": " + plan.remarkTexts());
+                if (plan.remarkTexts().stream()
                         .anyMatch(remark -> STARTED.matcher(remark).find())) {
                     starts(seed, members, members.disks.get(number(line) - 1));
                     yield Optional.of(line);
@@ -166,7 +166,7 @@ class FollowedAdviceTest {
             members.disks.stream().filter(disk -> !disk.isReached()).forEach(disk -> warnsOf(disk, plan));
         }
         var startedLast = members.kept(members.disks.stream()
-                .filter(disk -> plan.remarks().stream()
+                .filter(disk -> plan.remarkTexts().stream()
                         .anyMatch(remark ->
                                 remark.startsWith("10.0.1." + disk.number + " has older data than the others")))
                 .toList());
@@ -194,7 +194,7 @@ class FollowedAdviceTest {
     /// An unreachable copy cannot be compared, so the card must say what `lost` does to it.
     private void warnsOf(Disk lost, Plan plan) {
         met.merge("lost", 1, Integer::sum);
-        assertThat(plan.remarks())
+        assertThat(plan.remarkTexts())
                 .anyMatch(remark ->
                         remark.contains("10.0.1." + lost.number) && remark.contains("cut off by the network"));
     }
@@ -212,7 +212,7 @@ class FollowedAdviceTest {
     /// Only one of two histories can continue: the most advanced one, or the one that a healthy majority lacks. In the
     /// latter case the approver sees both with their numbers.
     private static Disk mustStay(Members members, Plan plan, String line) {
-        return plan.remarks().stream().anyMatch(remark -> remark.contains("will not be in the recovered cluster"))
+        return plan.remarkTexts().stream().anyMatch(remark -> remark.contains("will not be in the recovered cluster"))
                 ? members.disks.get(number(line) - 1)
                 : members.disks.stream()
                         .filter(Disk::isReached)

@@ -51,7 +51,7 @@ class GuardedRemovalTest {
         assertThat(removing("10.0.1.2", Scene.of(3)))
                 .isInstanceOfSatisfying(
                         Plan.class,
-                        plan -> assertThat(plan.remarks())
+                        plan -> assertThat(plan.remarkTexts())
                                 .contains("The cluster will have 2 members. Losing either one stops the cluster."));
     }
 

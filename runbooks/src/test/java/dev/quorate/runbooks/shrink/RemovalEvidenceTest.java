@@ -256,6 +256,6 @@ class RemovalEvidenceTest {
     void the_card_says_that_a_healthy_member_is_healthy() {
         assertThat(remove(NEW.of(4)))
                 .isInstanceOfSatisfying(
-                        Plan.class, plan -> assertThat(plan.remarks()).contains("10.0.1.4 is healthy."));
+                        Plan.class, plan -> assertThat(plan.remarkTexts()).contains("10.0.1.4 is healthy."));
     }
 }

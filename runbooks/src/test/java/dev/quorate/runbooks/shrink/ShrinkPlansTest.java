@@ -59,7 +59,7 @@ class ShrinkPlansTest {
         var scene = SceneFactory.OLD.dead(5, 2).host(2, host -> host.environment.remove("ETCD_LISTEN_PEER_URLS"));
         var plan = removing("10.0.1.2", scene);
         assertThat(plan.steps()).noneMatch(step -> step.action() instanceof Action.OnHost);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("never start etcd on that host again"));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains("never start etcd on that host again"));
     }
 
     @Test

@@ -68,7 +68,7 @@ final class KeeperFaultsTest {
 
         bot.periods(4);
 
-        assertThat(bot.restorePlan("latest").remarks())
+        assertThat(bot.restorePlan("latest").remarkTexts())
                 .anyMatch(remark -> remark.contains(
                         "a majority agreed on is `" + cluster.taken.getFirst().name()));
         assertThat(bot.room).singleElement().asString().contains("No majority agrees");

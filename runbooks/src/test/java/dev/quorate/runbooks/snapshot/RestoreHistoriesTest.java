@@ -59,7 +59,7 @@ final class RestoreHistoriesTest {
             var question = (Refusal) history.bot.plan("latest");
             var plan = (Plan)
                     history.bot.plan(question.remedy().commands().getFirst().object());
-            assertThat(plan.remarks()).noneMatch(remark -> remark.contains("may lose fewer writes"));
+            assertThat(plan.remarkTexts()).noneMatch(remark -> remark.contains("may lose fewer writes"));
         }
     }
 

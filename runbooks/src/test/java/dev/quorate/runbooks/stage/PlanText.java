@@ -71,9 +71,8 @@ public final class PlanText {
             assertThat(view.toPlainText()).contains("(start the restored cluster)");
         }
         assertThat(view.facts().stream().filter(CardRow::isWarning))
-                .hasSize((int) plan.typedRemarks().all().stream()
-                        .filter(Remark::isWarning)
-                        .count())
+                .hasSize((int)
+                        plan.remarks().all().stream().filter(Remark::isWarning).count())
                 .allSatisfy(row -> assertThat(labelAbove(row, view.facts())).isIn("Risk", "Data loss"))
                 .allSatisfy(row -> assertThat(view.details())
                         .noneMatch(below -> below.parts().equals(row.parts())));

@@ -145,7 +145,7 @@ class QuotaOverrideTest {
                         plan.actions(Action.WriteDropIn.class).map(Action.WriteDropIn::content),
                         plan.actions(Action.WriteSettings.class).map(Action.WriteSettings::content)))
                 .anyMatch(text -> text.contains(line));
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("joins with its quota turned off."));
+        assertThat(plan.remarkTexts()).anyMatch(remark -> remark.contains("joins with its quota turned off."));
     }
 
     @Test

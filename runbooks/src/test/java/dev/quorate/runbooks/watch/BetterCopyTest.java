@@ -53,7 +53,7 @@ final class BetterCopyTest {
         assertThat(ask("diagnose"))
                 .contains("now has its data in " + NEW, "The data is still in " + OLD + " on 10.0.1.1 (revision ")
                 .doesNotContain(ACCEPT, "from " + snapshot);
-        assertThat(preview(ACCEPT).remarks())
+        assertThat(preview(ACCEPT).remarkTexts())
                 .anyMatch(words -> words.matches(".*" + OLD + " on 10.0.1.1 .* has data.*"));
 
         showInContainer(OLD, Optional.empty());
@@ -69,7 +69,7 @@ final class BetterCopyTest {
         startOnNewFolder(Optional.empty(), false);
 
         assertThat(ask("diagnose")).containsSubsequence("Is the missing data still in " + OLD, "from " + snapshot);
-        assertThat(preview(ACCEPT).remarks()).anyMatch(words -> words.contains(OLD + " on 10.0.1.1 may have data"));
+        assertThat(preview(ACCEPT).remarkTexts()).anyMatch(words -> words.contains(OLD + " on 10.0.1.1 may have data"));
     }
 
     @ParameterizedTest(name = "it exists: {0}")
@@ -81,7 +81,7 @@ final class BetterCopyTest {
                 Optional.of(new HostView.DataDirectory(OLD, exists, "", "", List.of(), Optional.empty())), false);
 
         assertThat(ask("diagnose")).contains(MISSING, ACCEPT).doesNotContain(OLD);
-        assertThat(preview(ACCEPT).remarks()).noneMatch(words -> words.contains(OLD));
+        assertThat(preview(ACCEPT).remarkTexts()).noneMatch(words -> words.contains(OLD));
     }
 
     @ParameterizedTest(name = "the sides serve together: {0}")
@@ -124,7 +124,7 @@ final class BetterCopyTest {
         leaveNewestDataInBackup();
         bot.runs("recover cluster from 10.0.1.1");
 
-        assertThat(preview(ACCEPT).remarks()).anyMatch(words -> words.contains("member.bak on 10.0.1.3"));
+        assertThat(preview(ACCEPT).remarkTexts()).anyMatch(words -> words.contains("member.bak on 10.0.1.3"));
         bot.runs(ACCEPT);
         bot.restarts();
         bot.seconds(30);
@@ -312,7 +312,7 @@ final class BetterCopyTest {
     }
 
     private boolean isLesser(String words) throws InterruptedException {
-        return preview(words).typedRemarks().has(Remark.Kind.LESSER_COPY);
+        return preview(words).remarks().has(Remark.Kind.LESSER_COPY);
     }
 
     private String ask(String words) throws InterruptedException {

@@ -98,7 +98,8 @@ final class ClientImpactTest {
             lone.interceptor.showVitals();
             lone.cluster.databases().servePatroni(MAIN);
             var plan = lone.plan("restart members because it is time");
-            assertThat(String.join(" ", lone.newestRun().plan().remarks())).contains(PAUSE_FIRST, "patronictl resume");
+            assertThat(String.join(" ", lone.newestRun().plan().remarkTexts()))
+                    .contains(PAUSE_FIRST, "patronictl resume");
 
             lone.cluster.databases().servePatroni(new PatroniScope("main", PatroniMode.PAUSED, 10, 30, ""));
             lone.approve(plan);
@@ -172,7 +173,7 @@ final class ClientImpactTest {
             kube.runs("recover cluster from 10.0.1.1");
 
             assertThat(kube.awaits(RunState.DONE).text()).contains("Restart kube-apiserver");
-            assertThat(String.join(" ", kube.newestRun().plan().remarks())).containsOnlyOnce("kube-apiserver");
+            assertThat(String.join(" ", kube.newestRun().plan().remarkTexts())).containsOnlyOnce("kube-apiserver");
         }
     }
 
@@ -192,7 +193,7 @@ final class ClientImpactTest {
         assertThat(ask("explain restore")).contains(restarts);
         var preview = (Notice.PlanPreviewed) bot.reply("alice", "preview accept data loss");
         assertThat(CardView.unabridged(preview.card()).toPlainText()).contains(restarts);
-        assertThat(preview.card().request().plan().typedRemarks().forAfterwards())
+        assertThat(preview.card().request().plan().remarks().forAfterwards())
                 .anyMatch(remark -> remark.words().contains(restarts[0]));
     }
 

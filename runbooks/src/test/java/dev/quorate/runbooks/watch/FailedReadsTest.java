@@ -73,7 +73,7 @@ class FailedReadsTest {
         var remarks = ((Notice.CardShown) bot.reply("alice", REPLACE))
                 .card()
                 .plan()
-                .typedRemarks()
+                .remarks()
                 .all();
 
         assertThat(remarks).noneMatch(remark -> remark.kind() == Remark.Kind.MILDER);

@@ -179,7 +179,7 @@ final class LostHistoryTest {
         var useless = "restore cluster from " + newestSnapshot();
         bot.seconds(5);
 
-        assertThat(preview(useless).remarks()).anyMatch(remark -> remark.contains("does not bring back the data"));
+        assertThat(preview(useless).remarkTexts()).anyMatch(remark -> remark.contains("does not bring back the data"));
         bot.runs(useless);
         bot.restarts();
         bot.seconds(60);
@@ -358,7 +358,7 @@ final class LostHistoryTest {
         machines.reconnect(3);
         assertThat(ask("diagnose"))
                 .contains("Do you want to keep the data of 10.0.1.3?", "recover cluster from 10.0.1.3");
-        assertThat(preview("recover cluster from 10.0.1.1").remarks())
+        assertThat(preview("recover cluster from 10.0.1.1").remarkTexts())
                 .anyMatch(remark -> remark.startsWith("WARNING: This plan gives up the data on 10.0.1.3"));
 
         bot.runs("recover cluster from 10.0.1.3");
@@ -377,7 +377,7 @@ final class LostHistoryTest {
         assertThat(ask("diagnose"))
                 .contains("10.0.1.3 has 30 keys that the other side lacks", "Do you want to keep the data of 10.0.1.3?")
                 .doesNotContain("replace member");
-        assertThat(preview("replace member 10.0.1.3").typedRemarks().has(Remark.Kind.LOSES_WRITES, "10.0.1.3"))
+        assertThat(preview("replace member 10.0.1.3").remarks().has(Remark.Kind.LOSES_WRITES, "10.0.1.3"))
                 .isTrue();
         assertThat(bot.reply("alice", "preview accept data loss")).isInstanceOf(Notice.Refused.class);
 
@@ -405,7 +405,7 @@ final class LostHistoryTest {
         bot.seconds(20);
 
         assertThat(ask("diagnose")).contains("Do you want to keep the data of 10.0.1.3?");
-        assertThat(preview("recover cluster from 10.0.1.3").remarks())
+        assertThat(preview("recover cluster from 10.0.1.3").remarkTexts())
                 .anyMatch(remark -> remark.contains("may lose fewer writes"))
                 .anyMatch(remark -> remark.contains("gives up the data on 10.0.1.1"))
                 .anyMatch(remark -> remark.contains("gives up the data on 10.0.1.2"));
@@ -420,7 +420,7 @@ final class LostHistoryTest {
         comeBackEmpty(1, 2, 3);
         write(50);
         bot.seconds(20);
-        assertThat(preview("accept data loss").remarks())
+        assertThat(preview("accept data loss").remarkTexts())
                 .anyMatch(remark -> remark.contains("(revision 31) has data that the cluster lacks"));
         var before = bot.cluster().acts();
 
@@ -651,7 +651,7 @@ final class LostHistoryTest {
             throws InterruptedException {
         bot.cluster().powerOff(3);
         bot.seconds(30);
-        assertThat(preview("remove member 10.0.1.3").typedRemarks().has(Remark.Kind.DATA_RISK))
+        assertThat(preview("remove member 10.0.1.3").remarks().has(Remark.Kind.DATA_RISK))
                 .isFalse();
 
         bot.site().etcd().keysAreGone = true;
@@ -659,7 +659,7 @@ final class LostHistoryTest {
         bot.seconds(30);
 
         assertThat(bot.calls()).singleElement().asString().doesNotContain(LOST);
-        assertThat(preview("remove member 10.0.1.3").remarks())
+        assertThat(preview("remove member 10.0.1.3").remarkTexts())
                 .anyMatch(remark -> remark.contains("I cannot confirm that the cluster still has the data"));
     }
 

@@ -78,7 +78,9 @@ record CardJson(Card card, Digest digest, NoticeJson line) {
                 .with("observed", plan.observedAt().toString())
                 .with("asker", plan.ask().asker())
                 .with("reason", plan.ask().reason().orElse(""))
-                .withTexts("remarks", plan.remarks().stream().map(this::shorten).toList())
+                .withTexts(
+                        "remarks",
+                        plan.remarkTexts().stream().map(this::shorten).toList())
                 .with("window", shorten(plan.forecast().window().orElse("")))
                 .withObjects("steps", stepsJson());
     }

@@ -22,6 +22,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -139,7 +140,7 @@ public final class Samples {
                 new Fingerprint(new TreeMap<>(Map.of("cluster", "cafe"))),
                 new Arithmetic(List.of(seat(1, true), seat(2, false), seat(3, true))),
                 List.of(),
-                List.of("the newest snapshot is 12 minutes old"),
+                Remarks.notes(List.of("the newest snapshot is 12 minutes old")),
                 List.of(fence(), remove(), dropIn()));
     }
 

@@ -107,7 +107,7 @@ record RunPage(
 
     /// A card drops the diagnosed cause once its plan is approved. The page is also read long afterwards.
     private static Line addCause(Line reason, Plan plan) {
-        return plan.typedRemarks()
+        return plan.remarks()
                 .wordsOfKind(Remark.Kind.CAUSE)
                 .findFirst()
                 .filter(cause -> !reason.toPlainText()

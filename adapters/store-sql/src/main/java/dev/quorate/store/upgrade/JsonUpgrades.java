@@ -25,7 +25,6 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.IncidentTurn;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.SetAsideDataText;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -45,7 +44,6 @@ public final class JsonUpgrades {
             add(Request.class, "origin", Origin.UNKNOWN),
             add(Rule.class, "terminalApproval", false),
             add(Rule.class, "fitsTeam", false),
-            rename(Plan.class, "remarks", "typedRemarks"),
             new JsonUpgrade(Remarks.class, JsonUpgrades::wrapRemarks),
             parse(Remark.class, StoredRemarkParser::parse),
             add(HostFocus.class, "walDirectory", ""),

@@ -118,7 +118,7 @@ public record PlanByHand(Plan plan, ClusterState seen) {
         if (plan.makesItAnew()) {
             words.add("The cluster gets a new id, so ask " + BotCommand.DIAGNOSE + " afterwards.");
         }
-        plan.typedRemarks().forAfterwards().map(Remark::words).forEach(words::add);
+        plan.remarks().forAfterwards().map(Remark::words).forEach(words::add);
         words.add("They need jq. If they fail, delete no pod, and ask " + BotCommand.DIAGNOSE + ".");
         return words.add("No second person approves them, so show them to somebody first.")
                 .toString();
@@ -144,7 +144,7 @@ public record PlanByHand(Plan plan, ClusterState seen) {
                 .flatMap(send -> seen.catalog().all().stream()
                         .filter(one -> one.path().equals(send.fileName()))
                         .findFirst())
-                .filter(file -> file.isReplayed() || !plan.typedRemarks().has(Remark.Kind.MOMENT))
+                .filter(file -> file.isReplayed() || !plan.remarks().has(Remark.Kind.MOMENT))
                 .filter(seen.catalog()::isOnDisk);
     }
 
