@@ -9,17 +9,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Checks that each `[Class.method]` in the tour leads to the line that declares it. `-Dgolden.write=true` rewrites
-/// the targets at the end of the page.
+/// Checks that each `[Class.method]` in the tour leads to the line that declares it, and each `[script.sh]` to its
+/// file. `-Dgolden.write=true` rewrites the targets at the end of the page.
 @Tag("house")
 final class TourTest {
-    private static final Pattern REFERENCE = Pattern.compile("\\[([A-Z]\\w+(?:\\.\\w+)?)](?![(:])");
-    private static final Pattern TARGET = Pattern.compile("(?m)^\\[[\\w.]+]: .*\n");
+    private static final Pattern REFERENCE = Pattern.compile("\\[([A-Z]\\w+(?:\\.\\w+)?|[a-z-]+\\.sh)](?![(:])");
+    private static final Pattern TARGET = Pattern.compile("(?m)^\\[[\\w.-]+]: .*\n");
 
     private final Path page = Tree.root().resolve("docs/development/tour.md");
+    private final Path scripts = Tree.root().resolve("adapters/host-ssh/src/main/resources/dev/quorate/host");
     private final List<Path> sources = Tree.mainSources();
 
     @Test
@@ -43,20 +45,27 @@ final class TourTest {
     }
 
     @Test
-    void a_method_that_is_only_called_or_a_class_that_is_gone_has_no_target() {
+    void a_method_that_is_only_called_or_a_file_that_is_gone_has_no_target() {
         assertThatThrownBy(() -> findTarget("PlanRunner.begin")).hasMessageContaining("PlanRunner.begin");
         assertThatThrownBy(() -> findTarget("Gone.plan")).hasMessageContaining("Gone.plan");
+        assertThatThrownBy(() -> findTarget("gone.sh")).hasMessageContaining("gone.sh");
     }
 
     /// Takes the first of several methods with one name.
     private String findTarget(String name) {
         var parts = name.split("\\.", 2);
-        var files = sources.stream()
-                .filter(file -> file.endsWith(parts[0] + ".java"))
-                .toList();
+        var isScript = name.endsWith(".sh");
+        var files = isScript
+                ? Stream.of("read", "change")
+                        .map(folder -> scripts.resolve(folder, name))
+                        .filter(Files::exists)
+                        .toList()
+                : sources.stream()
+                        .filter(file -> file.endsWith(parts[0] + ".java"))
+                        .toList();
         assertThat(files).as("files for %s", name).hasSize(1);
         var path = page.resolveSibling("").relativize(files.getFirst()).toString();
-        if (parts.length == 1) {
+        if (isScript || parts.length == 1) {
             return path;
         }
         return path + "#L"
