@@ -17,8 +17,7 @@ import java.util.List;
 /// A report with every style of row, every kind of subject and every kind of cure.
 public final class Reports {
     private static final Instant AT = Instant.parse("2026-11-22T02:11:40Z");
-    private static final Code CODE =
-            new Code("disk-full", Layer.HOST, Severity.WARNING, "It exits.", "The disk is full.", "Free space.");
+    private static final Code CODE = new Code("disk-full", Layer.HOST, Severity.WARNING);
 
     private Reports() {}
 

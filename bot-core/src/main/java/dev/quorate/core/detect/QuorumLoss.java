@@ -41,48 +41,12 @@ import java.util.stream.Stream;
 /// Decides what a missing quorum calls for. A recovery by force is advised only when a majority's data is seen to be
 /// gone. While a majority may still have its data, bringing those members back loses nothing.
 record QuorumLoss(ClusterState seen, List<Finding> found) {
-    static final Code NO_QUORUM = new Code(
-            "no-quorum",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "`etcdserver: no leader`, and requests time out.",
-            "Most members are down or cut off, but may still have their data.",
-            "Repair those members. No forced recovery is needed.");
-    static final Code QUORUM_UNKNOWN = new Code(
-            "quorum-unknown",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "No member accepts a connection.",
-            "Most members are down, or they have a quorum behind a firewall or unusable certificates.",
-            "Repair the connections or the members. Do not force a recovery.");
-    static final Code MAJORITY_UNREACHABLE = new Code(
-            "majority-unreachable",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "There is no quorum, and most hosts do not answer.",
-            "The hosts are powered off, cut off from the network, or permanently lost.",
-            "Bring them back online. Only if they are permanently lost, use `recover cluster from X`.");
-    static final Code MAJORITY_LOST = new Code(
-            "majority-lost",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "There is no quorum, and most members cannot start.",
-            "The data of a majority is gone, damaged, or a copy that may lack writes.",
-            "`recover cluster from X`, or `restore cluster from SNAPSHOT` if no member has data.");
-    static final Code ALL_PEER_URLS_WRONG = new Code(
-            "all-peer-urls-wrong",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "There is no leader after all members got new addresses.",
-            "The member list in the data still has the old peer URLs.",
-            "Make the members listen on the old URLs too, or use `recover cluster from X`.");
-    static final Code QUORUM_HIDDEN = new Code(
-            "quorum-hidden",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Quorate sees no quorum, but clients work.",
-            "Quorate cannot reach the client ports.",
-            "Do not stop any member. Repair the network path to the client ports.");
+    static final Code NO_QUORUM = new Code("no-quorum", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code QUORUM_UNKNOWN = new Code("quorum-unknown", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code MAJORITY_UNREACHABLE = new Code("majority-unreachable", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code MAJORITY_LOST = new Code("majority-lost", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code ALL_PEER_URLS_WRONG = new Code("all-peer-urls-wrong", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code QUORUM_HIDDEN = new Code("quorum-hidden", Layer.BOT, Severity.CRITICAL);
 
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)

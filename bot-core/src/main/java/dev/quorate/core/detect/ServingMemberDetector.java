@@ -30,14 +30,7 @@ import java.util.stream.Stream;
 /// [DownMemberDetector] it reports every cause, because a member that serves hides whatever is left after a repair.
 public final class ServingMemberDetector implements Detector {
 
-    private static final Code PEER_UNREACHABLE = new Code(
-            "peer-unreachable",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "All members serve, but one logs `prober detected unhealthy status`, and `member add` says \"unhealthy"
-                    + " cluster\".",
-            "One member cannot connect to the peer port of another.",
-            "Repair the firewall, the route or the name.");
+    private static final Code PEER_UNREACHABLE = new Code("peer-unreachable", Layer.CLUSTER, Severity.WARNING);
 
     private static final String MEANING =
             "These members still serve. But no member can be added, and the next failure or restart may cost the"

@@ -40,22 +40,8 @@ import java.util.function.Predicate;
 /// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
 /// destroy data and cure nothing.
 record UnexplainedFaults(ClusterState seen, List<Finding> found) {
-    static final Code DOWN_CAUSE_UNKNOWN = new Code(
-            "down-cause-unknown",
-            Layer.UNKNOWN,
-            Severity.WARNING,
-            "A member is down.",
-            "Quorate did not find the cause.",
-            "Read the log line in the finding. Check the files and settings that it lists as"
-                    + " changed, or as different from the other members.");
-    static final Code NEW_CONNECTIONS_FAIL = new Code(
-            "new-connections-fail",
-            Layer.UNKNOWN,
-            Severity.WARNING,
-            "Clients that are connected work, and those that start or reconnect fail.",
-            "A firewall rejects new connections, the member's certificate or key is unusable, or etcd has no file"
-                    + " descriptor left.",
-            "Remove the obstacle on the member's host. A restart would end the connections that still work.");
+    static final Code DOWN_CAUSE_UNKNOWN = new Code("down-cause-unknown", Layer.UNKNOWN, Severity.WARNING);
+    static final Code NEW_CONNECTIONS_FAIL = new Code("new-connections-fail", Layer.UNKNOWN, Severity.WARNING);
     private static final int MAX_QUOTED_ERRORS = 2;
 
     List<Finding> detect() {

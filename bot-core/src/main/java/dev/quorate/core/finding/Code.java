@@ -4,11 +4,10 @@ import dev.quorate.core.cluster.Address;
 import java.util.List;
 import java.util.Set;
 
-/// One kind of finding, and its row in the page of symptoms and cures.
+/// One kind of finding. Its symptom, its cause and its cure are in `docs/reference/symptoms.md`.
 ///
 /// - `id`: such as `disk-full`. Scripts and alerts match it, so it never changes.
-/// - `symptom`, `cause`, `cure`: in general terms, without naming a host
-public record Code(String id, Layer layer, Severity severity, String symptom, String cause, String cure) {
+public record Code(String id, Layer layer, Severity severity) {
     /// The bot's own chores, which leave the cluster and its backups as good as they were. All are notes, so
     /// none becomes an incident. A missed, damaged or uncopied backup is no chore, and neither is a failed test.
     private static final Set<String> HOUSEKEEPING = Set.of(

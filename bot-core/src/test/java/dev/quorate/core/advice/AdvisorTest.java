@@ -31,8 +31,7 @@ class AdvisorTest {
     private static final BotCommand START = BotCommand.start(HOST);
     private static final BotCommand RECOVER = BotCommand.recover(HOST);
     private static final BotCommand REMOVE = BotCommand.remove(HOST);
-    private static final Code CODE =
-            new Code("down", Layer.PROCESS, Severity.WARNING, "Down.", "Unknown.", "Start it.");
+    private static final Code CODE = new Code("down", Layer.PROCESS, Severity.WARNING);
     private static final Advice NO_ADVICE = new Advice(List.of(), Optional.empty(), Optional.empty());
 
     private final Map<BotCommand, Remedy> refused = new HashMap<>();

@@ -73,7 +73,7 @@ class SameCauseTest {
     }
 
     private static Finding ahead(Address host) {
-        return new Code("ahead", Layer.DATA, Severity.CRITICAL, "", "", "")
+        return new Code("ahead", Layer.DATA, Severity.CRITICAL)
                 .on(host, host + " has more data.")
                 .curedBy(new Cure.Command("Rebuild the cluster.", BotCommand.recover(host)));
     }

@@ -318,7 +318,7 @@ final class BrowserTest {
         var seen = new ClusterState(
                         real.name(), at, endpoints, real.hosts(), List.of(new Snapshot(at, HOSTILE, 1, HOSTILE, 1)))
                 .with(real.exam().beside(List.of(run)));
-        var finding = new Code(HOSTILE, Layer.HOST, Severity.CRITICAL, HOSTILE, HOSTILE, HOSTILE)
+        var finding = new Code(HOSTILE, Layer.HOST, Severity.CRITICAL)
                 .inCluster(HOSTILE + "`" + HOSTILE + "`")
                 .shownBy(Clue.read(at, HOSTILE))
                 .meaning(HOSTILE)

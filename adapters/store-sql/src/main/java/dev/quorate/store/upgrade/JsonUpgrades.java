@@ -17,6 +17,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.incident.IncidentEvent;
@@ -61,6 +62,7 @@ public final class JsonUpgrades {
             add(RunEvent.AbortAsked.class, "account", ""),
             add(IncidentEvent.Assessed.class, "since", Optional.empty()),
             // Findings and refusals
+            edit(Code.class, code -> code.remove(List.of("symptom", "cause", "cure"))),
             add(Finding.class, "keepStopped", List.of()),
             rename(Cure.Command.class, "command", "request"),
             add(Cure.Command.class, "turn", Cure.Turn.NEXT),

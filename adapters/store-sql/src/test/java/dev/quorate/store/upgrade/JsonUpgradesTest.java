@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -72,6 +75,13 @@ final class JsonUpgradesTest {
                         RunEvent.class,
                         StoredJson.MAPPER.writerFor(RunEvent.class).writeValueAsString(stored)))
                 .isEqualTo(new RunEvent.Acted(Mark.forward(4), List.of("renamed", "the old data ends at revision 41")));
+    }
+
+    @Test
+    void a_code_loses_its_sentences() {
+        var body = "{'id':'disk-full','layer':'host','severity':'warning','symptom':'A.','cause':'B.','cure':'C.'}";
+
+        assertThat(read(Code.class, body)).isEqualTo(new Code("disk-full", Layer.HOST, Severity.WARNING));
     }
 
     @Test

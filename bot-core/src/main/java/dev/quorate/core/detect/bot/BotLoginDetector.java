@@ -20,20 +20,8 @@ import java.util.Optional;
 
 /// etcd answers, and turns the bot away.
 public final class BotLoginDetector implements Detector {
-    static final Code LOGIN_REFUSED = new Code(
-            "bot-login-refused",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "The bot gets `permission denied` from members that run.",
-            "Authentication is on, and the bot has no user, a wrong password, or a token that etcd" + " rejects.",
-            "Correct `auth` in the bot's configuration.");
-    static final Code LACKS_ROLE = new Code(
-            "bot-lacks-role",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "The bot gets `permission denied` from members that run.",
-            "The bot's user does not have the role `root`.",
-            "Grant the role.");
+    static final Code LOGIN_REFUSED = new Code("bot-login-refused", Layer.BOT, Severity.CRITICAL);
+    static final Code LACKS_ROLE = new Code("bot-lacks-role", Layer.BOT, Severity.CRITICAL);
 
     private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";
 

@@ -25,34 +25,10 @@ import java.util.stream.Stream;
 
 /// The bot does not get through to members that may be well.
 public final class BotNetworkDetector implements Detector {
-    static final Code WRONG_SCHEME = new Code(
-            "bot-wrong-scheme",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "A member closes each connection of the bot.",
-            "The endpoint says http but the member uses https, or the reverse.",
-            "Correct `endpoints` in the bot's configuration.");
-    static final Code CANNOT_RESOLVE = new Code(
-            "bot-cannot-resolve",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "The name of an endpoint does not resolve.",
-            "The bot's DNS fails, or the name is wrong or gone.",
-            "Repair the name, or configure the address.");
-    static final Code REACHES_NOTHING = new Code(
-            "bot-reaches-nothing",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "No endpoint and no host answers.",
-            "The bot's own network is down, or all hosts are.",
-            "Test etcd from another machine before you change anything.");
-    static final Code CLIENT_PORT_BLOCKED = new Code(
-            "bot-blocked-from-client-port",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "A member seems down, but its host or its peers show that it is running.",
-            "A firewall blocks the bot from the client port, or etcd listens on another address.",
-            "Open the port, or correct the endpoint. Do not stop any member.");
+    static final Code WRONG_SCHEME = new Code("bot-wrong-scheme", Layer.BOT, Severity.CRITICAL);
+    static final Code CANNOT_RESOLVE = new Code("bot-cannot-resolve", Layer.BOT, Severity.CRITICAL);
+    static final Code REACHES_NOTHING = new Code("bot-reaches-nothing", Layer.BOT, Severity.CRITICAL);
+    static final Code CLIENT_PORT_BLOCKED = new Code("bot-blocked-from-client-port", Layer.BOT, Severity.CRITICAL);
 
     private static final String BOT_FAULT_NOTE =
             "Until this is fixed, I cannot check etcd there. The cluster itself may be healthy.";

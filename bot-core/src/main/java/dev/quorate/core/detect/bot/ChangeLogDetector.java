@@ -21,55 +21,13 @@ import java.util.TreeMap;
 
 /// The cluster serves, and its change log might not bring back every moment.
 public final class ChangeLogDetector implements Detector {
-    static final Code BEHIND = new Code(
-            "change-log-behind",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "The change log lacks the newest changes.",
-            "The bot's disk is full or slow, the log has reached `max-size`, or the bot may not read all keys.",
-            "Fix the cause that the finding names, before etcd compacts those changes.");
-    static final Code NOT_COPIED = new Code(
-            "change-log-not-copied",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "The newest part of the change log is only on the bot's disk.",
-            "The off-site storage hangs, is full, or refuses the bot.",
-            "Run `quorate check` on the bot's machine.");
-    static final Code NOT_TESTED = new Code(
-            "change-log-not-tested",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "The change log gets no replay test with a real etcd.",
-            "The bot's machine lacks etcd, memory or disk space.",
-            "Run `quorate check` on the bot's machine. `drill-with` adds etcd.");
-    static final Code NO_SNAPSHOT = new Code(
-            "change-log-no-snapshot",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "Nothing can be restored from the change log yet.",
-            "It has no snapshot to start from.",
-            "Wait for the bot's next snapshot.");
-    static final Code GAP = new Code(
-            "change-log-gap",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "Some moments cannot be restored.",
-            "etcd compacted changes while the bot was away, they were too many to fetch, or a file is damaged.",
-            "A new snapshot starts the log again.");
-    static final Code BREAK = new Code(
-            "change-log-break",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "The change log ends, because the cluster has left the logged history.",
-            "The cluster lost its data, or somebody rolled it back.",
-            "A new snapshot starts the log again. Lost data has a finding of its own.");
-    static final Code MISMATCH = new Code(
-            "change-log-mismatch",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "A replay of the change log gave other data than the cluster had.",
-            "The members hold different data, or etcd or Quorate has a bug.",
-            "Compare the members with `diagnose`, and prefer snapshots for a restore.");
+    static final Code BEHIND = new Code("change-log-behind", Layer.CLUSTER, Severity.WARNING);
+    static final Code NOT_COPIED = new Code("change-log-not-copied", Layer.CLUSTER, Severity.WARNING);
+    static final Code NOT_TESTED = new Code("change-log-not-tested", Layer.CLUSTER, Severity.NOTE);
+    static final Code NO_SNAPSHOT = new Code("change-log-no-snapshot", Layer.CLUSTER, Severity.NOTE);
+    static final Code GAP = new Code("change-log-gap", Layer.CLUSTER, Severity.WARNING);
+    static final Code BREAK = new Code("change-log-break", Layer.CLUSTER, Severity.NOTE);
+    static final Code MISMATCH = new Code("change-log-mismatch", Layer.CLUSTER, Severity.WARNING);
 
     public static final List<Code> CODES = List.of(BEHIND, NOT_COPIED, NOT_TESTED, NO_SNAPSHOT, GAP, BREAK, MISMATCH);
 

@@ -16,13 +16,7 @@ import java.util.List;
 
 /// The newest snapshot would not restore. Only a note, because the cluster serves and the room has been told.
 public final class DamagedSnapshotDetector implements Detector {
-    static final Code DAMAGED = new Code(
-            "snapshot-damaged",
-            Layer.BOT,
-            Severity.NOTE,
-            "The bot's newest snapshot failed its restore test.",
-            "The bot's disk, or the data of the member that sent it, is damaged.",
-            "Check that disk, then `save snapshot`.");
+    static final Code DAMAGED = new Code("snapshot-damaged", Layer.BOT, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

@@ -14,13 +14,7 @@ import java.util.List;
 /// A member is up, but the bot cannot log in on its host. It could neither explain nor repair a fault there.
 
 public final class HostLoginDetector implements Detector {
-    static final Code HOST_NOT_CHECKED = new Code(
-            "host-not-checked",
-            Layer.BOT,
-            Severity.NOTE,
-            "A member is up, but Quorate cannot inspect its host.",
-            "Quorate's SSH login or sudo does not work there.",
-            "Repair the login. `quorate check` tests it.");
+    static final Code HOST_NOT_CHECKED = new Code("host-not-checked", Layer.BOT, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

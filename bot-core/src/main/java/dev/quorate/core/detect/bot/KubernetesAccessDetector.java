@@ -21,20 +21,8 @@ import java.util.List;
 
 /// Kubernetes does not show the pods, or opens no port-forward. That says nothing about etcd.
 public final class KubernetesAccessDetector implements Detector {
-    private static final Code API_FAILS = new Code(
-            "bot-kubernetes-api",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Quorate cannot read the pods of a StatefulSet.",
-            "The API server is away or throttles, the token has expired, or the Role lacks a right.",
-            "Repair the access to Kubernetes. Do not restart any pod.");
-    private static final Code PORT_FORWARD_FAILS = new Code(
-            "bot-port-forward",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Quorate cannot reach etcd through a port-forward.",
-            "The Role lacks `pods/portforward`, or the API server does not reach the node's kubelet.",
-            "Repair the port-forward. Do not restart the pod.");
+    private static final Code API_FAILS = new Code("bot-kubernetes-api", Layer.BOT, Severity.CRITICAL);
+    private static final Code PORT_FORWARD_FAILS = new Code("bot-port-forward", Layer.BOT, Severity.CRITICAL);
 
     /// Whether the hosts of this observation are pods. One without hosts does not tell.
     public static boolean isStatefulSet(ClusterState seen) {

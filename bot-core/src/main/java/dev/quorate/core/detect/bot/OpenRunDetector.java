@@ -19,28 +19,9 @@ import java.util.Optional;
 
 /// A run of the bot's own has stopped half way, or is still at work.
 public final class OpenRunDetector implements Detector {
-    public static final Code RUN_HALTED = new Code(
-            "own-run-halted",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Members are stopped or masked, and no operator did that.",
-            "One of Quorate's own plans stopped halfway.",
-            "`resume` or `retry` finishes the plan, `abort` undoes it.");
-    public static final Code RUN_UNDER_WAY = new Code(
-            "own-run",
-            Layer.BOT,
-            Severity.WARNING,
-            "A member is down, or is a learner, while a plan runs.",
-            "The plan stops and starts members.",
-            "Wait until the plan ends.");
-
-    static final Code LEFT_MASKED = new Code(
-            "left-masked",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "A member stays down after a plan was aborted.",
-            "The plan has left its unit masked.",
-            "`start member X`.");
+    public static final Code RUN_HALTED = new Code("own-run-halted", Layer.BOT, Severity.CRITICAL);
+    public static final Code RUN_UNDER_WAY = new Code("own-run", Layer.BOT, Severity.WARNING);
+    static final Code LEFT_MASKED = new Code("left-masked", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

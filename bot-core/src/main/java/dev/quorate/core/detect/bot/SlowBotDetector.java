@@ -22,20 +22,8 @@ import java.util.Optional;
 public final class SlowBotDetector implements Detector {
     public static final String CURE = "Raise my CPU limit, or stop other work on my machine.";
 
-    static final Code TOO_SLOW = new Code(
-            "bot-too-slow",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Quorate cannot tell whether a member is up.",
-            "The bot gets so little CPU that it misses even its longer deadlines.",
-            "Give the bot more CPU. Do not stop any member.");
-    static final Code SLOW = new Code(
-            "bot-slow",
-            Layer.BOT,
-            Severity.NOTE,
-            "A member did not answer in time while Quorate was stalled.",
-            "The bot has a tight CPU limit, or its machine is overloaded.",
-            "Give the bot more CPU.");
+    static final Code TOO_SLOW = new Code("bot-too-slow", Layer.BOT, Severity.CRITICAL);
+    static final Code SLOW = new Code("bot-slow", Layer.BOT, Severity.NOTE);
 
     /// A person would not notice less.
     private static final Duration MIN_REPORTED_STALL = Duration.ofSeconds(5);

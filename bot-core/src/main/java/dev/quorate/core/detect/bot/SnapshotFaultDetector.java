@@ -21,49 +21,12 @@ import java.util.TreeMap;
 
 /// The cluster serves, and its snapshots might not bring it back.
 public final class SnapshotFaultDetector implements Detector {
-    static final Code SNAPSHOT_LATE = new Code(
-            "snapshot-late",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "A scheduled snapshot was missed.",
-            "The bot's disk is full, or no member could send one.",
-            "Fix the cause that the finding names. The bot keeps trying.");
-    static final Code NOT_COPIED = new Code(
-            "snapshot-not-copied",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "New snapshots are only on the bot's disk.",
-            "The off-site storage hangs, is full, or refuses the bot.",
-            "Run `quorate check` on the bot's machine.");
-    static final Code NOT_TESTED = new Code(
-            "snapshot-not-tested",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "Snapshots get no restore test.",
-            "The test does not finish, often for lack of memory or disk space.",
-            "Check memory and disk space on the bot's machine.");
-    static final Code FOLDER_UNUSABLE = new Code(
-            "snapshot-folder-unusable",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "The bot cannot test or delete its snapshots.",
-            "Their folder is read-only, full, or has another owner.",
-            "Repair the folder.");
-    static final Code OTHER_CLUSTER = new Code(
-            "snapshot-of-another-cluster",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "The newest snapshot has an unknown cluster id.",
-            "The cluster was created again from scratch, or two clusters store their snapshots in"
-                    + " the same location.",
-            "Check `endpoints`, `cluster-id` and where the snapshots are kept.");
-    static final Code LOGIN_FAILS = new Code(
-            "snapshot-login-fails",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "A restore from `latest` would lock the bot out.",
-            "The bot's user or password has changed since that snapshot.",
-            "`save snapshot`, and keep the old password for the older ones.");
+    static final Code SNAPSHOT_LATE = new Code("snapshot-late", Layer.CLUSTER, Severity.WARNING);
+    static final Code NOT_COPIED = new Code("snapshot-not-copied", Layer.CLUSTER, Severity.WARNING);
+    static final Code NOT_TESTED = new Code("snapshot-not-tested", Layer.CLUSTER, Severity.NOTE);
+    static final Code FOLDER_UNUSABLE = new Code("snapshot-folder-unusable", Layer.CLUSTER, Severity.WARNING);
+    static final Code OTHER_CLUSTER = new Code("snapshot-of-another-cluster", Layer.CLUSTER, Severity.WARNING);
+    static final Code LOGIN_FAILS = new Code("snapshot-login-fails", Layer.CLUSTER, Severity.WARNING);
 
     public static final List<Code> CODES =
             List.of(SNAPSHOT_LATE, NOT_COPIED, NOT_TESTED, FOLDER_UNUSABLE, OTHER_CLUSTER, LOGIN_FAILS);

@@ -21,21 +21,8 @@ import java.util.TreeMap;
 
 /// The bot's way through SSH is closed. That says nothing about the members behind it.
 public final class SshRouteDetector implements Detector {
-    static final Code JUMP_HOST = new Code(
-            "bot-jump-host",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Quorate reaches no host behind a jump host.",
-            "The jump host is down, or refuses the bot's login or port forwarding.",
-            "Repair the jump host. Do not stop any member.");
-
-    static final Code TUNNEL_CLOSED = new Code(
-            "bot-tunnel-closed",
-            Layer.BOT,
-            Severity.CRITICAL,
-            "Quorate cannot reach etcd's API through SSH.",
-            "sshd is down, refuses the bot's login, or forbids forwarding.",
-            "Repair the login, or allow the forwarding. Do not stop any member.");
+    static final Code JUMP_HOST = new Code("bot-jump-host", Layer.BOT, Severity.CRITICAL);
+    static final Code TUNNEL_CLOSED = new Code("bot-tunnel-closed", Layer.BOT, Severity.CRITICAL);
 
     /// One host that the bot cannot get to.
     private record CutOffHost(Address host, Code code, String why, String instead) {}

@@ -23,38 +23,11 @@ import java.util.stream.Stream;
 
 /// The bot's own certificate and key, and whether its files can be read.
 public final class BotCertificateDetector implements Detector {
-    static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
-    private static final String RENEWAL_ADVICE =
-            "Put a new client certificate into that file. The bot does not need a restart.";
 
-    static final Code UNUSABLE = new Code(
-            "bot-certificate-unusable",
-            Layer.BOT,
-            Severity.CRITICAL,
-            SYMPTOM,
-            "One of the bot's TLS files cannot be read, or its key belongs to another certificate.",
-            "Replace the file with the correct one.");
-    static final Code EXPIRED = new Code(
-            "bot-certificate-expired",
-            Layer.BOT,
-            Severity.CRITICAL,
-            SYMPTOM,
-            "The bot's client certificate has expired.",
-            RENEWAL_ADVICE);
-    static final Code NOT_YET_VALID = new Code(
-            "bot-certificate-not-yet-valid",
-            Layer.BOT,
-            Severity.CRITICAL,
-            SYMPTOM,
-            "The bot's client certificate is not valid yet.",
-            "Correct the clock that is wrong.");
-    static final Code REFUSED = new Code(
-            "bot-certificate-refused",
-            Layer.BOT,
-            Severity.CRITICAL,
-            SYMPTOM,
-            "The bot has no client certificate, one from another CA, or one that is not for clients.",
-            RENEWAL_ADVICE);
+    static final Code UNUSABLE = new Code("bot-certificate-unusable", Layer.BOT, Severity.CRITICAL);
+    static final Code EXPIRED = new Code("bot-certificate-expired", Layer.BOT, Severity.CRITICAL);
+    static final Code NOT_YET_VALID = new Code("bot-certificate-not-yet-valid", Layer.BOT, Severity.CRITICAL);
+    static final Code REFUSED = new Code("bot-certificate-refused", Layer.BOT, Severity.CRITICAL);
 
     private static final Subject BOT = new Subject.Bot();
     private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";

@@ -32,28 +32,9 @@ import java.util.stream.Stream;
 /// 2. The files agree, and a running member rejects another, because it has not read its CA file.
 /// 3. The members accept each other. What is left is at the client ports, or a file that a restart will read.
 public final class CaTrustDetector implements Detector {
-    public static final Code WRONG_CA = new Code(
-            "certificate-wrong-authority",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "`x509: certificate signed by unknown authority`, or `tls: bad certificate`.",
-            "One member's certificate or CA file is not from the cluster's CA.",
-            "Have the cluster's CA sign its certificate, or give it the cluster's CA file.");
-    private static final Code CA_NOT_READ = new Code(
-            "certificate-ca-not-read",
-            Layer.HOST,
-            Severity.WARNING,
-            "A member does not rejoin with its new certificate, and the others log `unknown authority`.",
-            "The other members were started before the new CA was put into their CA file.",
-            "Put its old certificate back, `restart members`, and only then replace the certificates.");
-    private static final Code NOT_RELOADED = new Code(
-            "certificate-not-reloaded",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "Certificates are refused although the files are right.",
-            "etcd reads a CA file only at startup. Also, a container does not see a bind-mounted file that was"
-                    + " replaced.",
-            "`restart member X`, one member at a time.");
+    public static final Code WRONG_CA = new Code("certificate-wrong-authority", Layer.HOST, Severity.CRITICAL);
+    private static final Code CA_NOT_READ = new Code("certificate-ca-not-read", Layer.HOST, Severity.WARNING);
+    private static final Code NOT_RELOADED = new Code("certificate-not-reloaded", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

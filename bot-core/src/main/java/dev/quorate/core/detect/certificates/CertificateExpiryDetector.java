@@ -31,29 +31,10 @@ import java.util.stream.Stream;
 /// Certificates that have expired, will soon, or are not valid yet.
 public final class CertificateExpiryDetector implements Detector {
     private static final LogPattern EXPIRED_LINE = LogPattern.of("certificate has expired");
-    private static final String RENEWAL_ADVICE = "`renew certificates`. etcd does not need a restart.";
 
-    public static final Code EXPIRED = new Code(
-            "certificate-expired",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "`x509: certificate has expired`, often only after a restart.",
-            "A certificate of a member, or of its CA, has expired.",
-            RENEWAL_ADVICE + " An expired CA must be replaced by hand, and etcd must then be restarted.");
-    static final Code NOT_YET_VALID = new Code(
-            "certificate-not-yet-valid",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "`x509: certificate has expired or is not yet valid`.",
-            "A certificate's validity starts in the future, because a clock is or was wrong.",
-            "Correct the clock, or have the certificate signed again.");
-    static final Code EXPIRING = new Code(
-            "certificate-expiring",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "No symptom yet.",
-            "A certificate of a member or of the bot expires within 30 days, and within a quarter of its lifetime.",
-            RENEWAL_ADVICE);
+    public static final Code EXPIRED = new Code("certificate-expired", Layer.HOST, Severity.CRITICAL);
+    static final Code NOT_YET_VALID = new Code("certificate-not-yet-valid", Layer.HOST, Severity.CRITICAL);
+    static final Code EXPIRING = new Code("certificate-expiring", Layer.CLUSTER, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

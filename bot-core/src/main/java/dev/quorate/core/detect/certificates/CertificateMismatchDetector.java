@@ -24,30 +24,9 @@ import java.util.stream.Stream;
 
 /// Certificates that are in date, and still do not fit: their names or their usage.
 public final class CertificateMismatchDetector implements Detector {
-    static final Code WRONG_NAMES = new Code(
-            "certificate-wrong-names",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "`x509: certificate is valid for ..., not ...`",
-            "A member's certificate does not name the address that others use to connect to it.",
-            "Get a new certificate that includes this address.");
-    static final Code LACKS_USAGE = new Code(
-            "certificate-lacks-usage",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "`x509: certificate specifies an incompatible key usage`",
-            "A member uses its certificate as a server and as a client, but the certificate allows"
-                    + " only one of these usages.",
-            "Get a new certificate with serverAuth and clientAuth.");
-
-    static final Code REFUSED = new Code(
-            "certificate-refused",
-            Layer.HOST,
-            Severity.CRITICAL,
-            "A member logs `remote error: tls: bad certificate`, although its certificate looks" + " right.",
-            "The other members reject the certificate. It is revoked, has a name that they do not"
-                    + " allow, or lacks the address that the member connects from.",
-            "Read the reason in their logs, after `rejected connection`.");
+    static final Code WRONG_NAMES = new Code("certificate-wrong-names", Layer.HOST, Severity.CRITICAL);
+    static final Code LACKS_USAGE = new Code("certificate-lacks-usage", Layer.HOST, Severity.CRITICAL);
+    static final Code REFUSED = new Code("certificate-refused", Layer.HOST, Severity.CRITICAL);
 
     static final String CLIENT_IMPACT =
             "I cannot connect there, and other clients may fail too. The member itself may be healthy.";

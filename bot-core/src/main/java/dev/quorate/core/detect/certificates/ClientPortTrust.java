@@ -20,13 +20,7 @@ import java.util.Optional;
 /// The bot's own line of the [TrustTable]: whether it and each member's client port accept each other. A new handshake
 /// decides, because an open connection outlives a change of the files.
 public final class ClientPortTrust {
-    public static final Code BOT_CA = new Code(
-            "bot-ca-does-not-fit",
-            Layer.BOT,
-            Severity.CRITICAL,
-            BotCertificateDetector.SYMPTOM,
-            "The members' certificates are not signed by a CA in the bot's CA file.",
-            "Give the bot the cluster's CA file, if the cluster's CA was changed on purpose.");
+    public static final Code BOT_CA = new Code("bot-ca-does-not-fit", Layer.BOT, Severity.CRITICAL);
 
     private ClientPortTrust() {}
 

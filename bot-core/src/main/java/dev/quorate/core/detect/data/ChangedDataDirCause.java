@@ -20,13 +20,7 @@ public final class ChangedDataDirCause implements HostCause {
     /// The host lists the directory of a write-ahead log only if it is the former one.
     private static final Pattern FORMER_WAL_PATH = Pattern.compile(StartLog.PATH_REGEX + "/member/wal");
 
-    private static final Code CODE = new Code(
-            "data-dir-changed",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "etcd exits with \"member has already been bootstrapped\" after its settings were changed.",
-            "data-dir names another directory, and the data is still in the former one.",
-            "Set data-dir back, and start the member.");
+    private static final Code CODE = new Code("data-dir-changed", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

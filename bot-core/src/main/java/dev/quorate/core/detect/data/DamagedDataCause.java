@@ -73,33 +73,10 @@ public final class DamagedDataCause implements HostCause {
     /// A failed start may itself touch the files.
     private static final Duration SAME_START_MARGIN = Duration.ofSeconds(10);
 
-    public static final Code DAMAGED_DATABASE = newCode(
-            "database-damaged",
-            "etcd panics at each start, as with \"freepages: failed to get all reachable pages\".",
-            "Pages of member/snap/db are damaged.");
-    public static final Code MISSING_DATABASE = newCode(
-            "database-missing",
-            "etcd panics with \"failed to find database snapshot file\".",
-            "member/snap/db is missing, or older than the write-ahead log expects.");
-    private static final Code DAMAGED_WAL = newCode(
-            "wal-damaged",
-            "etcd exits with \"crc mismatch\", \"max entry size limit exceeded\" or \"unexpected EOF\".",
-            "A file of the write-ahead log is cut off, damaged or missing.");
-
-    private static final Code INCONSISTENT = newCode(
-            "data-inconsistent",
-            "etcd exits with \"found data inconsistency with peers\".",
-            "The corruption check at startup found that its data differs from that of the other" + " members.");
-
-    private static Code newCode(String id, String symptom, String cause) {
-        return new Code(
-                id,
-                Layer.DATA,
-                Severity.WARNING,
-                symptom,
-                cause,
-                "`replace member X`. If no member has intact data, restore a snapshot.");
-    }
+    public static final Code DAMAGED_DATABASE = new Code("database-damaged", Layer.DATA, Severity.WARNING);
+    public static final Code MISSING_DATABASE = new Code("database-missing", Layer.DATA, Severity.WARNING);
+    private static final Code DAMAGED_WAL = new Code("wal-damaged", Layer.DATA, Severity.WARNING);
+    private static final Code INCONSISTENT = new Code("data-inconsistent", Layer.DATA, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

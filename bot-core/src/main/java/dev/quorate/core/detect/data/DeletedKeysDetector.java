@@ -19,14 +19,7 @@ import java.util.stream.Stream;
 
 /// Most keys were deleted. etcd is healthy, and only a person knows whether that was meant.
 public final class DeletedKeysDetector implements Detector {
-    static final Code DELETED = new Code(
-            "keys-deleted",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "etcd is healthy, but all or most keys are gone.",
-            "A client deleted them.",
-            "Bring them back with `restore keys`, from the change log, etcd's history or a snapshot. `changes` prints a"
-                    + " `revert keys` command for each deletion. If it was intended, `accept data loss`.");
+    static final Code DELETED = new Code("keys-deleted", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

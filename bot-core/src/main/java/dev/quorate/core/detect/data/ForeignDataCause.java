@@ -29,29 +29,9 @@ public final class ForeignDataCause implements HostCause {
     private static final LogPattern RAFT_CONFLICT_LINE =
             LogPattern.from("etcd v3.4.23 raft/log.go", "entry \\d+ conflict with committed entry");
 
-    public static final Code DATA_FORKED = new Code(
-            "data-forked",
-            Layer.DATA,
-            Severity.WARNING,
-            "etcd panics with \"conflict with committed entry\", and there is no quorum.",
-            "Members with empty or old disks have served for a while, so the members' write-ahead"
-                    + " logs have diverged.",
-            "`recover cluster from X`, with the host that has the newest data.");
-
-    public static final Code REMOVED_MEMBER_DATA = new Code(
-            "data-of-removed-member",
-            Layer.DATA,
-            Severity.WARNING,
-            "etcd exits with \"the member has been permanently removed from the cluster\".",
-            "The host still has the data of a member that was removed. A removed member id cannot" + " rejoin.",
-            "Move the data aside, and add the host as a new member.");
-    private static final Code CLUSTER_ID_MISMATCH = new Code(
-            "cluster-id-mismatch",
-            Layer.DATA,
-            Severity.WARNING,
-            "A member never joins, and the logs say \"cluster ID mismatch\".",
-            "Its data belongs to another cluster.",
-            "Replace the member, if nobody needs that data.");
+    public static final Code DATA_FORKED = new Code("data-forked", Layer.DATA, Severity.WARNING);
+    public static final Code REMOVED_MEMBER_DATA = new Code("data-of-removed-member", Layer.DATA, Severity.WARNING);
+    private static final Code CLUSTER_ID_MISMATCH = new Code("cluster-id-mismatch", Layer.DATA, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

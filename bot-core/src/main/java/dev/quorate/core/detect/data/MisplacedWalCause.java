@@ -18,20 +18,8 @@ import java.util.Optional;
 /// etcd has a wal-dir, but the log that belongs to its database is in the data directory. A restore without
 /// `--wal-dir` leaves that, and so does a wal-dir that is set without moving the log.
 public final class MisplacedWalCause implements HostCause {
-    public static final Code OLD_WAL = new Code(
-            "restore-left-old-wal",
-            Layer.DATA,
-            Severity.WARNING,
-            "After `snapshot restore`, etcd exits with \"wal: file not found\" or \"snapshot mismatch\".",
-            "The restore ran without --wal-dir, so etcd reads the old write-ahead log beside the restored database.",
-            "`restore cluster from SNAPSHOT` with the same file, or `replace member X` if the others have a quorum.");
-    private static final Code EMPTY_WAL_DIR = new Code(
-            "wal-not-in-wal-dir",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "etcd starts as if it had no data, after a restore or a change of wal-dir.",
-            "wal-dir is empty, and the write-ahead log is in the data directory.",
-            "Move the log to wal-dir, and start the member.");
+    public static final Code OLD_WAL = new Code("restore-left-old-wal", Layer.DATA, Severity.WARNING);
+    private static final Code EMPTY_WAL_DIR = new Code("wal-not-in-wal-dir", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

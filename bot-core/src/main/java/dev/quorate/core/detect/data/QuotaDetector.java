@@ -26,34 +26,10 @@ import java.util.stream.Stream;
 
 /// A database at or near its quota, and what fills it.
 public final class QuotaDetector implements Detector {
-    public static final Code QUOTA_EXCEEDED = new Code(
-            "quota-exceeded",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "Writes fail with `database space exceeded`, and the alarm NOSPACE is raised.",
-            "The database of a member has reached its quota.",
-            "`free space`. If live keys fill the quota, `space` shows which.");
-    static final Code QUOTA_NEAR = new Code(
-            "quota-near",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "No symptom yet.",
-            "A database has reached 80% of its quota.",
-            "`defragment cluster` if much of the file is free; otherwise `free space`, or raise the quota.");
-    static final Code UNCOMPACTED = new Code(
-            "never-compacted",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "The database grows although the number of keys does not.",
-            "Nothing compacts the history of the keys.",
-            "`setting auto-compaction on` shows the lines to write on every member.");
-    static final Code FREE_PAGES = new Code(
-            "mostly-free-pages",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "The database file is much larger than its data.",
-            "Compaction has freed pages, and only defragmentation shrinks the file.",
-            "None is needed, because etcd reuses free pages. `defragment cluster` gives the disk" + " space back.");
+    public static final Code QUOTA_EXCEEDED = new Code("quota-exceeded", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code QUOTA_NEAR = new Code("quota-near", Layer.CLUSTER, Severity.WARNING);
+    static final Code UNCOMPACTED = new Code("never-compacted", Layer.CLUSTER, Severity.NOTE);
+    static final Code FREE_PAGES = new Code("mostly-free-pages", Layer.CLUSTER, Severity.NOTE);
 
     private static final Cure FREE_SPACE = new Cure.Command(
             "Free up space. The plan compacts the history, defragments one member at a time, and"

@@ -25,13 +25,7 @@ import java.util.Optional;
 
 public final class QuotaForecastDetector implements Detector {
 
-    static final Code QUOTA_SOON = new Code(
-            "quota-soon",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "No symptom yet.",
-            "The database has grown steadily, and will reach its quota within days.",
-            "`space` shows what fills it.");
+    static final Code QUOTA_SOON = new Code("quota-soon", Layer.CLUSTER, Severity.WARNING);
 
     private static final Duration NOTE_HORIZON = Duration.ofDays(30);
     private static final Duration WARNING_HORIZON = Duration.ofDays(3);

@@ -12,13 +12,7 @@ import java.util.Optional;
 
 /// Somebody has restored a snapshot on the host, and the restored cluster has never served.
 public final class UnfinishedRestoreCause implements HostCause {
-    private static final Code CODE = new Code(
-            "restore-not-finished",
-            Layer.DATA,
-            Severity.WARNING,
-            "After `snapshot restore`, the members find no leader, or log \"cluster ID mismatch\".",
-            "The snapshot was restored on too few hosts, or these were not started.",
-            "`restore cluster from SNAPSHOT` with the same file, or `recover cluster from X` if a host has more.");
+    private static final Code CODE = new Code("restore-not-finished", Layer.DATA, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -37,20 +37,8 @@ public final class WipedDataCause implements HostCause {
     /// A log that was just bootstrapped has one entry for each member.
     private static final int MAX_BOOTSTRAP_ENTRIES = 9;
 
-    public static final Code DATA_WIPED = new Code(
-            "data-wiped",
-            Layer.DATA,
-            Severity.WARNING,
-            "etcd exits with \"member has already been bootstrapped\" or \"tocommit is out of range\".",
-            "The member's data directory was emptied.",
-            "`replace member X`.");
-    public static final Code DATA_ROLLED_BACK = new Code(
-            "data-rolled-back",
-            Layer.DATA,
-            Severity.WARNING,
-            "etcd panics with \"tocommit is out of range\" after a disk or a VM was restored.",
-            "The member has an older copy of its data.",
-            "`replace member X`.");
+    public static final Code DATA_WIPED = new Code("data-wiped", Layer.DATA, Severity.WARNING);
+    public static final Code DATA_ROLLED_BACK = new Code("data-rolled-back", Layer.DATA, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

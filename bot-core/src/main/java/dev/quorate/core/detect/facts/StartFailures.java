@@ -9,13 +9,7 @@ import java.util.stream.Stream;
 
 /// What ends a start of etcd on a host and in a pod alike: a full disk, and settings that etcd refuses.
 public final class StartFailures {
-    public static final Code DISK_FULL = new Code(
-            "disk-full",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"no space left on device\".",
-            "The disk under its data has no space or no inodes left.",
-            "Free some space. Do not delete any of etcd's own files.");
+    public static final Code DISK_FULL = new Code("disk-full", Layer.HOST, Severity.WARNING);
 
     public static final LogPattern NO_SPACE_LINE = LogPattern.of("(?i)no space left on device");
 

@@ -39,34 +39,12 @@ public final class BadSettingsCause implements HostCause {
                     "couldn't find local name",
                     "--initial-(?:cluster|advertise-peer-urls) has .{1,300} but missing from")
             .orFrom("etcd v3.2.0 etcdserver/config.go", "--initial-cluster must include");
-    private static final Code GIVEN_TWICE = newCode(
-            "setting-given-twice",
-            "etcd exits with \"conflicting environment variable\".",
-            "A flag and a variable set the same thing, which etcd refuses since 3.4.",
-            "Remove one of the two.");
-    private static final Code UNKNOWN_FLAG = newCode(
-            "unknown-flag",
-            "etcd exits with \"flag provided but not defined\", often after an upgrade.",
-            "The installed version does not know a flag.",
-            "Correct or remove the flag.");
-    private static final Code BAD_VALUE = newCode(
-            "bad-setting",
-            "etcd exits at once with \"failed to verify flags\" or \"invalid value\".",
-            "A setting has a value that etcd refuses.",
-            "Correct the setting that the log names.");
+    private static final Code GIVEN_TWICE = new Code("setting-given-twice", Layer.HOST, Severity.WARNING);
+    private static final Code UNKNOWN_FLAG = new Code("unknown-flag", Layer.HOST, Severity.WARNING);
+    private static final Code BAD_VALUE = new Code("bad-setting", Layer.HOST, Severity.WARNING);
 
     /// A plan writes these settings itself, so they keep no new member from starting.
-    private static final Code BAD_INITIAL_CLUSTER = new Code(
-            "wrong-initial-cluster",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "A new member exits with \"error validating peerURLs\" or \"member count is unequal\".",
-            "Its initial-cluster does not match its own name and URL, or the member list.",
-            "`start member X` starts it with the right list.");
-
-    private static Code newCode(String id, String symptom, String cause, String cure) {
-        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
-    }
+    private static final Code BAD_INITIAL_CLUSTER = new Code("wrong-initial-cluster", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -27,21 +27,8 @@ public final class BlockedPeerPortCause implements HostCause {
     private static final LogPattern REFUSAL_LINE = LogPattern.of("dial tcp .*connection refused");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.0\\.0\\.1|::1");
 
-    private static final Code CODE = new Code(
-            "peer-port-blocked",
-            Layer.HOST,
-            Severity.WARNING,
-            "A member runs, but never catches up or has no leader.",
-            "A firewall or a route blocks the peer port, perhaps in one direction only.",
-            "Open the peer port in both directions.");
-
-    private static final Code ON_LOOPBACK = new Code(
-            "peer-port-on-loopback",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd runs, but the other members log `connection refused` for its peer port.",
-            "`listen-peer-urls` names only localhost.",
-            "Set it to the host's address, and restart etcd.");
+    private static final Code CODE = new Code("peer-port-blocked", Layer.HOST, Severity.WARNING);
+    private static final Code ON_LOOPBACK = new Code("peer-port-on-loopback", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -8,6 +8,8 @@ import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
 import dev.quorate.core.settings.ShellWords;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,18 +26,9 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
     /// Nobody logs in and mounts a disk sooner.
     private static final Duration PERHAPS_BY_HAND_AFTER = Duration.ofMinutes(1);
 
-    static final Code MOUNTED_BY_HAND = NextBootDetector.newCode(
-            "disk-mounted-by-hand",
-            "Neither /etc/fstab nor an enabled mount unit mounts the data disk at boot.",
-            "Add the disk to /etc/fstab, or enable its mount unit.");
-    static final Code OTHER_DISK = NextBootDetector.newCode(
-            "boot-mounts-other-disk",
-            "/etc/fstab or the mount unit names another disk than the one that holds the data now, or names several.",
-            "Correct the line that Quorate names.");
-    static final Code UNKNOWN = NextBootDetector.newCode(
-            "boot-mount-unknown",
-            "Quorate cannot tell whether a boot mounts the data disk, for example because a script has mounted it.",
-            "Check what mounts the disk, or add it to /etc/fstab.");
+    static final Code MOUNTED_BY_HAND = new Code("disk-mounted-by-hand", Layer.PROCESS, Severity.NOTE);
+    static final Code OTHER_DISK = new Code("boot-mounts-other-disk", Layer.PROCESS, Severity.NOTE);
+    static final Code UNKNOWN = new Code("boot-mount-unknown", Layer.PROCESS, Severity.NOTE);
 
     /// The certain faults come first. Data in memory has its own finding.
     public static Stream<BootMountCheck> listFaults(ObservedHost host) {

@@ -21,13 +21,7 @@ public final class ClockSkewDetector implements Detector {
     /// From here on etcd itself warns.
     private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(1);
 
-    private static final Code CODE = new Code(
-            "clock-skew",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "etcd logs \"prober found high clock drift\".",
-            "The clock of one host is wrong.",
-            "Turn on time synchronization.");
+    private static final Code CODE = new Code("clock-skew", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

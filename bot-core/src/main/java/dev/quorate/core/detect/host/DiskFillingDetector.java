@@ -18,21 +18,8 @@ import java.util.Optional;
 
 /// A disk that still has room for etcd, and will not have it for long. [LowDiskDetector] takes over at the very end.
 public final class DiskFillingDetector implements Detector {
-    public static final Code DISK_FILLING = new Code(
-            "disk-filling",
-            Layer.HOST,
-            Severity.NOTE,
-            "No symptom yet.",
-            "The disk with etcd's data is 80% full, has used 90% of its inodes, or will be full within two days.",
-            "`space` shows what fills it.");
-
-    private static final Code LARGE_WAL = new Code(
-            "wal-large",
-            Layer.HOST,
-            Severity.NOTE,
-            "etcd takes much disk and memory, even after a defragmentation.",
-            "The write-ahead log holds many large writes, or etcd is told to keep its old files.",
-            "Lower `snapshot-count` or `max-wals`. Never delete the files.");
+    public static final Code DISK_FILLING = new Code("disk-filling", Layer.HOST, Severity.NOTE);
+    private static final Code LARGE_WAL = new Code("wal-large", Layer.HOST, Severity.NOTE);
 
     private static final int FULL_PERCENT = 80;
 

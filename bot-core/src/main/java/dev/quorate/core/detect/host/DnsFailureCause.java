@@ -35,13 +35,7 @@ public final class DnsFailureCause implements HostCause {
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
     private static final int MAX_NAMES = 9;
 
-    private static final Code UNRESOLVED = new Code(
-            "peer-name-unresolved",
-            Layer.HOST,
-            Severity.WARNING,
-            "A member logs `no such host` or `failed to resolve`, and does not join.",
-            "Its host cannot resolve the name in a peer URL.",
-            "Repair DNS there, or put the name into /etc/hosts.");
+    private static final Code UNRESOLVED = new Code("peer-name-unresolved", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

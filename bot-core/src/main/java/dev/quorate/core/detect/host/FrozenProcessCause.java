@@ -14,13 +14,7 @@ import java.util.Optional;
 /// etcd's process exists and gets no CPU time. It accepts connections and answers nothing.
 
 public final class FrozenProcessCause implements HostCause {
-    private static final Code CODE = new Code(
-            "process-frozen",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "The unit is active, and every request times out.",
-            "The process was stopped by a signal or a debugger, or its container is paused.",
-            "Resume the process.");
+    private static final Code CODE = new Code("process-frozen", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

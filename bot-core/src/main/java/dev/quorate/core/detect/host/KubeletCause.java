@@ -38,20 +38,8 @@ public final class KubeletCause implements HostCause {
     /// kubelet repeats its complaints about a pod several times a minute.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
-    private static final Code KUBELET_DOWN = newCode(
-            "kubelet-down",
-            "No etcd pod runs, and kubelet restarts again and again.",
-            "kubelet exits at startup, for example because swap is on or the container runtime is" + " down.",
-            "Fix the error in kubelet's log.");
-    private static final Code MANIFEST_BROKEN = newCode(
-            "manifest-broken",
-            "The etcd pod vanished, often after an edit.",
-            "Its manifest is missing or invalid, or names an image or a container that cannot be started.",
-            "Put the manifest back, or correct it.");
-
-    private static Code newCode(String id, String symptom, String cause, String cure) {
-        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
-    }
+    private static final Code KUBELET_DOWN = new Code("kubelet-down", Layer.HOST, Severity.WARNING);
+    private static final Code MANIFEST_BROKEN = new Code("manifest-broken", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -25,13 +25,7 @@ import java.util.regex.Pattern;
 public final class LostAddressCause implements HostCause {
 
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
-    private static final Code ADDRESS_MISSING = new Code(
-            "address-missing",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"cannot assign requested address\", or its peers cannot connect.",
-            "Its URLs name an address that the host does not have, often because the host got a new one.",
-            "Give the host its address back. Or correct the URLs, then `fix peer url of X`.");
+    private static final Code ADDRESS_MISSING = new Code("address-missing", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -12,13 +12,7 @@ import java.util.List;
 
 /// A member that is up and about to run out of disk space.
 public final class LowDiskDetector implements Detector {
-    public static final Code CODE = new Code(
-            "disk-almost-full",
-            Layer.HOST,
-            Severity.WARNING,
-            "No symptom yet.",
-            "The disk has no room for the next two files of etcd's write-ahead log.",
-            "Free space before etcd crashes.");
+    public static final Code CODE = new Code("disk-almost-full", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -58,32 +58,10 @@ public final class MissingFileCause implements HostCause {
             "^error listing data dir",
             "mkdir /.{0,400}permission denied");
     private static final LogPattern OPENED_PATH = LogPattern.of("open " + StartLog.PATH_REGEX);
-    private static final Code FILE_UNREADABLE = newCode(
-            "file-not-readable",
-            "etcd exits with \"permission denied\", often after certificates were renewed.",
-            "etcd's user may not open a file, or SELinux forbids it.",
-            "Give etcd's user access to the file.");
-    private static final Code FILE_MISSING = newCode(
-            "file-missing",
-            "etcd exits with \"no such file or directory\".",
-            "A certificate, a key or a settings file is gone.",
-            "Put the file back, or correct the setting that names it.");
-    private static final Code KEY_MISMATCH = newCode(
-            "key-mismatch",
-            "etcd exits with \"private key does not match public key\".",
-            "A certificate and its key do not belong together, or one of them is empty or not set,"
-                    + " or the two are swapped.",
-            "Put the right pair in place, or correct the setting.");
-    private static final Code CANNOT_RUN_PROGRAM = newCode(
-            "cannot-run-program",
-            "The unit fails before etcd logs a line.",
-            "The program, its image, its user or a directory that the unit names is missing. Or the"
-                    + " program is built for another CPU architecture.",
-            "Install or create what is missing.");
-
-    private static Code newCode(String id, String symptom, String cause, String cure) {
-        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
-    }
+    private static final Code FILE_UNREADABLE = new Code("file-not-readable", Layer.HOST, Severity.WARNING);
+    private static final Code FILE_MISSING = new Code("file-missing", Layer.HOST, Severity.WARNING);
+    private static final Code KEY_MISMATCH = new Code("key-mismatch", Layer.HOST, Severity.WARNING);
+    private static final Code CANNOT_RUN_PROGRAM = new Code("cannot-run-program", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -32,22 +32,9 @@ public final class NextBootDetector implements Detector {
 
     private static final Set<String> MEMORY_MOUNT_POINTS = Set.of("/run", "/dev/shm");
 
-    private static final Code NOT_ENABLED = newCode(
-            "unit-not-enabled",
-            "etcd's unit, or kubelet for a static pod, is not enabled.",
-            "`systemctl enable` the unit.");
-
-    private static final Code DATA_IN_MEMORY =
-            newCode("data-in-memory", "etcd's data is on tmpfs or a RAM disk.", "Move the data to a disk.");
-
-    private static final Code BOOT_RACE = newCode(
-            "boot-race",
-            "At the last boot, etcd started before its address, its disk or a file was there, and stayed down.",
-            "Let the unit wait, and try again.");
-
-    static Code newCode(String id, String cause, String cure) {
-        return new Code(id, Layer.PROCESS, Severity.NOTE, "No symptom until the host reboots.", cause, cure);
-    }
+    private static final Code NOT_ENABLED = new Code("unit-not-enabled", Layer.PROCESS, Severity.NOTE);
+    private static final Code DATA_IN_MEMORY = new Code("data-in-memory", Layer.PROCESS, Severity.NOTE);
+    private static final Code BOOT_RACE = new Code("boot-race", Layer.PROCESS, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

@@ -24,13 +24,7 @@ public final class OutOfMemoryCause implements HostCause {
     private static final LogPattern ALLOC_FAILURE_LINE = LogPattern.of("cannot allocate memory")
             .orFrom("Go v1.26.8 runtime/mem_linux.go", "(?:runtime|fatal error): out of memory")
             .orFrom("Go v1.26.8 runtime/mpagealloc_64bit.go", "failed to reserve \\w+ summary memory");
-    private static final Code CODE = new Code(
-            "out-of-memory",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd is OOM-killed, or exits with \"out of memory\", often at each start.",
-            "The host or the unit has less memory than the data needs.",
-            "Raise the limit, or give the host more memory.");
+    private static final Code CODE = new Code("out-of-memory", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -25,21 +25,8 @@ public final class PortOrLockCause implements HostCause {
     private static final LogPattern FILE_LOCKED_LINE = LogPattern.of(
                     "is flocked by another process", "another etcd process is (?:using|running)")
             .orFrom("etcd v3.4.23 pkg/fileutil/lock.go", "file already locked");
-    static final Code PORT_TAKEN = new Code(
-            "port-taken",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"address already in use\".",
-            "Another process listens on one of its ports, often a second etcd.",
-            "Stop that process.");
-
-    private static final Code DATA_LOCKED = new Code(
-            "data-locked",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd hangs at startup, or exits with \"file already locked\".",
-            "Another process has the data open.",
-            "Stop that process.");
+    static final Code PORT_TAKEN = new Code("port-taken", Layer.HOST, Severity.WARNING);
+    private static final Code DATA_LOCKED = new Code("data-locked", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

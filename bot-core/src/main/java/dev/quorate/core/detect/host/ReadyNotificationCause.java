@@ -35,24 +35,8 @@ public final class ReadyNotificationCause implements HostCause {
             .or(StartLog.UNIT_STARTED_LINE)
             .or(StartLog.EXIT_LINE);
     private static final Pattern WRAPPER_COMMAND = Pattern.compile("\\b(sudo|su|runuser|env)\\b");
-    private static final String CAUSE =
-            "The unit has Type=notify, but etcd is started through a shell or a container, so its"
-                    + " notification does not reach systemd.";
-    private static final String CURE = "Set NotifyAccess=all, or Type=simple.";
-    private static final Code READY_NOT_HEARD = new Code(
-            "ready-not-heard",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd logs \"ready to serve client requests\", then systemd logs \"start operation timed out\".",
-            CAUSE,
-            CURE);
-    private static final Code STAYS_ACTIVATING = new Code(
-            "unit-stays-activating",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd serves, but `systemctl start` hangs.",
-            CAUSE,
-            CURE);
+    private static final Code READY_NOT_HEARD = new Code("ready-not-heard", Layer.HOST, Severity.WARNING);
+    private static final Code STAYS_ACTIVATING = new Code("unit-stays-activating", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -33,13 +33,7 @@ import java.util.stream.Stream;
 
 /// A member that is up again after it has run into a limit, while nothing has raised that limit.
 public final class RecurringLimitDetector implements Detector {
-    private static final Code CODE = new Code(
-            "limit-reached-earlier",
-            Layer.HOST,
-            Severity.NOTE,
-            "etcd is up again after an OOM kill, a start timeout, too many open files or a full database.",
-            "The limit is the same as then, so it will be reached again.",
-            "Raise the limit, or lower the need.");
+    private static final Code CODE = new Code("limit-reached-earlier", Layer.HOST, Severity.NOTE);
 
     private static final Duration LOOKBACK = Duration.ofDays(7);
 

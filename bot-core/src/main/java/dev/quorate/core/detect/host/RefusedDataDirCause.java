@@ -18,20 +18,8 @@ public final class RefusedDataDirCause implements HostCause {
             "etcd v3.4.10 pkg/fileutil/fileutil.go",
             "cannot access data directory.{0,400}without desired file permission");
     static final LogPattern PROXY_DIR_LINE = LogPattern.of("[Bb]oth member and proxy directories exist");
-    private static final Code BAD_DIRECTORY_MODE = new Code(
-            "data-directory-mode",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"exist without desired file permission\" after an upgrade.",
-            "Some releases of 3.3 and 3.4 start only if the data directory has mode 700.",
-            "`chmod 700` on the directory.");
-    private static final Code MEMBER_AND_PROXY = new Code(
-            "member-and-proxy",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"both member and proxy directories exist\".",
-            "etcd once ran as a proxy in a member's data directory.",
-            "Move `proxy` out of the data directory.");
+    private static final Code BAD_DIRECTORY_MODE = new Code("data-directory-mode", Layer.HOST, Severity.WARNING);
+    private static final Code MEMBER_AND_PROXY = new Code("member-and-proxy", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

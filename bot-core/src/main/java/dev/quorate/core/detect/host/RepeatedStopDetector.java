@@ -20,13 +20,7 @@ import java.util.List;
 /// A member that serves between its stops.
 public final class RepeatedStopDetector implements Detector {
 
-    private static final Code CODE = new Code(
-            "stops-repeatedly",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "A member is up, but has stopped at least four times in half an hour.",
-            "It crashes or is killed, or a timer restarts it. Stops that people may have meant give only a note.",
-            "Remove the cause of its last stop.");
+    private static final Code CODE = new Code("stops-repeatedly", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -22,13 +22,7 @@ public final class StartTimeoutCause implements HostCause {
     static final LogPattern TIMEOUT_LINE = LogPattern.of("start(-pre)? operation timed out");
     private static final LogPattern UNIT_RESULT_LINE = LogPattern.of("Failed with result '([\\w-]+)'");
     private static final LogPattern PEER_REFUSAL_LINE = LogPattern.of("tls: ", "x509: ", "cluster ID mismatch");
-    private static final Code CODE = new Code(
-            "start-timeout",
-            Layer.HOST,
-            Severity.WARNING,
-            "systemd logs \"start operation timed out\" at each start.",
-            "etcd needs more time to load its data than TimeoutStartSec allows.",
-            "Raise TimeoutStartSec.");
+    private static final Code CODE = new Code("start-timeout", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

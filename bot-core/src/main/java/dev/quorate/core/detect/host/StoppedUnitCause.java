@@ -33,37 +33,11 @@ public final class StoppedUnitCause implements HostCause {
     private static final LogPattern PANIC_LINE =
             LogPattern.of("^").atLeast(ParsedLine.Level.PANIC).or(LogPattern.of("panic"));
 
-    private static final Code STOPPED_BY_HAND = newCode(
-            "stopped",
-            "The unit is inactive.",
-            "Somebody stopped etcd, or nothing started it at boot.",
-            "Start the member.");
-    private static final Code MASKED = newCode(
-            "masked",
-            "systemctl start says that the unit is masked.",
-            "Somebody masked the unit.",
-            "Find out why. Then unmask the unit and start the member.");
-    public static final Code START_LOCKED = newCode(
-            "start-locked",
-            "systemctl start does nothing, and systemctl status says \"etcd is locked by Quorate\".",
-            "`stop member` has stopped it, or a plan found that a start was not safe.",
-            "`start member X` checks the data, and lifts the lock.");
-
-    private static final Code START_LIMIT = newCode(
-            "start-limit-hit",
-            "systemd logs \"Start request repeated too quickly\".",
-            "etcd failed several times in a row, and systemd stopped trying.",
-            "Start the member. That resets the limit.");
-    private static final Code NOT_RESTARTED = newCode(
-            "not-restarted",
-            "The unit has failed and stays down.",
-            "etcd was killed, or exited because of a problem that has since been fixed, and systemd"
-                    + " does not restart it.",
-            "Start the member.");
-
-    private static Code newCode(String id, String symptom, String cause, String cure) {
-        return new Code(id, Layer.PROCESS, Severity.WARNING, symptom, cause, cure);
-    }
+    private static final Code STOPPED_BY_HAND = new Code("stopped", Layer.PROCESS, Severity.WARNING);
+    private static final Code MASKED = new Code("masked", Layer.PROCESS, Severity.WARNING);
+    public static final Code START_LOCKED = new Code("start-locked", Layer.PROCESS, Severity.WARNING);
+    private static final Code START_LIMIT = new Code("start-limit-hit", Layer.PROCESS, Severity.WARNING);
+    private static final Code NOT_RESTARTED = new Code("not-restarted", Layer.PROCESS, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -21,13 +21,7 @@ import java.util.Optional;
 /// start it again.
 public final class StrayEtcdCause implements HostCause {
 
-    private static final Code OUTSIDE_UNIT = new Code(
-            "etcd-outside-unit",
-            Layer.HOST,
-            Severity.WARNING,
-            "The member serves, but its unit is stopped, or fails with \"address already in use\".",
-            "Somebody started etcd by hand, and left it running.",
-            "End that process, and start the member.");
+    private static final Code OUTSIDE_UNIT = new Code("etcd-outside-unit", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -17,14 +17,7 @@ import java.util.Optional;
 /// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
 /// for the others passes no probe.
 public final class TerminatedPodCause implements HostCause {
-    private static final Code CODE = new Code(
-            "pod-terminated",
-            Layer.HOST,
-            Severity.WARNING,
-            "The pod is in CrashLoopBackOff, and its log ends with \"received signal; shutting down\".",
-            "kubelet stops the pod, because a probe fails, or kubelet and containerd use different"
-                    + " cgroup drivers.",
-            "Give the probe more time, or set SystemdCgroup = true for containerd.");
+    private static final Code CODE = new Code("pod-terminated", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

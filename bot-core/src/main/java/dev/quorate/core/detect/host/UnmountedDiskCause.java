@@ -16,13 +16,7 @@ import java.util.Optional;
 /// The disk for the data is configured and not mounted, so etcd finds the empty directory below it.
 
 public final class UnmountedDiskCause implements HostCause {
-    private static final Code CODE = new Code(
-            "disk-not-mounted",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd is down after a boot, and its data directory looks empty.",
-            "The disk for the data is not mounted.",
-            "`mount disk on X`. The member does not need to be replaced.");
+    private static final Code CODE = new Code("disk-not-mounted", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -16,20 +16,8 @@ import java.util.List;
 /// Healthy members that run on the directory below their unmounted disk.
 
 public final class UnmountedDiskDetector implements Detector {
-    private static final Code MEMBER_UNMOUNTED = new Code(
-            "runs-beside-disk",
-            Layer.HOST,
-            Severity.WARNING,
-            "A member is healthy, but the disk for its data is not mounted.",
-            "etcd writes to the directory below the mount point.",
-            "Take the disk out of /etc/fstab if it is not used any more.");
-    public static final Code MAJORITY_UNMOUNTED = new Code(
-            "majority-beside-disks",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "After a boot the cluster is healthy, but its keys are gone.",
-            "Most members started without their disks, and may have formed a new, empty cluster.",
-            "Look for the data on the disks. Stop all members, mount the disks, start them.");
+    private static final Code MEMBER_UNMOUNTED = new Code("runs-beside-disk", Layer.HOST, Severity.WARNING);
+    public static final Code MAJORITY_UNMOUNTED = new Code("majority-beside-disks", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
     public List<Code> codes() {

@@ -28,13 +28,7 @@ public final class UnreachableHostDetector implements Detector {
             "(?:dial tcp |->)" + PeerLines.HOST_AND_PORT_REGEX + ".{0,40}(?:timeout|no route|unreachable)");
 
     private static final Duration MAX_EVIDENCE_AGE = Duration.ofMinutes(1);
-    public static final Code CODE = new Code(
-            "host-unreachable",
-            Layer.HOST,
-            Severity.WARNING,
-            "Neither SSH nor etcd answers on one host.",
-            "The host is off, hangs, or is cut off from the network.",
-            "Bring the host back. Replace the member only if the host is permanently lost.");
+    public static final Code CODE = new Code("host-unreachable", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -28,20 +28,8 @@ public final class UnwritableDiskCause implements HostCause {
             "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
                     + " unmounted";
 
-    private static final Code READ_ONLY = new Code(
-            "disk-read-only",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"read-only file system\".",
-            "The disk is mounted read-only, often by the kernel after an error, or the unit may not write there.",
-            "Check the disk, and make it writable.");
-    private static final Code DISK_FAILING = new Code(
-            "disk-failing",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"input/output error\".",
-            "The disk or its file system is broken.",
-            "Repair or replace the disk first.");
+    private static final Code READ_ONLY = new Code("disk-read-only", Layer.HOST, Severity.WARNING);
+    private static final Code DISK_FAILING = new Code("disk-failing", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -39,13 +39,7 @@ public final class WebProxyCause implements HostCause {
     /// A running etcd tries its peers every few seconds.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
-    private static final Code PEERS_BEHIND_PROXY = new Code(
-            "peers-behind-proxy",
-            Layer.HOST,
-            Severity.WARNING,
-            "A member does not join, and logs `proxyconnect tcp` or `Forbidden`.",
-            "HTTP_PROXY or HTTPS_PROXY is in etcd's environment, and NO_PROXY lacks the members.",
-            "Add the members to NO_PROXY.");
+    private static final Code PEERS_BEHIND_PROXY = new Code("peers-behind-proxy", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

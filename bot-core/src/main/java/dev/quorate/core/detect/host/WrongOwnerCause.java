@@ -25,13 +25,7 @@ public final class WrongOwnerCause implements HostCause {
     /// The write bits for group and others.
     private static final int SHARED_WRITE_BITS = 022;
 
-    private static final Code CODE = new Code(
-            "wrong-owner",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"permission denied\", often after a restore or a copy.",
-            "The data is not owned by the user that etcd runs as.",
-            "`fix owner on X` changes the owner back to etcd's user.");
+    private static final Code CODE = new Code("wrong-owner", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

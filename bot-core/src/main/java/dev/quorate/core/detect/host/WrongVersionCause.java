@@ -29,20 +29,8 @@ public final class WrongVersionCause implements HostCause {
             .reading("determined-cluster-version");
     private static final String NEEDS_OTHER_VERSION = "The member needs another version of etcd, not a replacement.";
 
-    private static final Code DOWNGRADED = new Code(
-            "data-from-newer-etcd",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"cluster cannot be downgraded\" or \"invalid downgrade\".",
-            "The installed etcd is older than the one that wrote the data.",
-            "Install the version that the cluster runs.");
-    private static final Code UPGRADED_TOO_EARLY = new Code(
-            "upgraded-too-early",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd 3.6 exits with \"detected disallowed v2 WAL\" or \"too many learner members\".",
-            "The data still has content from 3.5 that 3.6 refuses.",
-            "Go back to the latest 3.5, and prepare the upgrade.");
+    private static final Code DOWNGRADED = new Code("data-from-newer-etcd", Layer.HOST, Severity.WARNING);
+    private static final Code UPGRADED_TOO_EARLY = new Code("upgraded-too-early", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -21,27 +21,9 @@ import java.util.Optional;
 
 /// A member that is behind: it defragments, applies too slowly, or does not get the log fast enough.
 public final class BacklogDetector implements Detector {
-    public static final Code DEFRAGMENTING = new Code(
-            "defragmenting",
-            Layer.LOAD,
-            Severity.NOTE,
-            "One member does not answer clients, but is still connected to the other members.",
-            "It is being defragmented.",
-            "Wait. Do not restart it.");
-    static final Code APPLY_LAG = new Code(
-            "apply-lag",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Clients get `too many requests`.",
-            "A member applies entries more slowly than they are committed.",
-            "Slow the writers down, and look at its disk and CPU.");
-    static final Code FOLLOWER_LAG = new Code(
-            "follower-lagging",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Reads from one member are slow or stale.",
-            "It is far behind the leader, after a pause or because of a slow disk or network.",
-            "Wait while it catches up, and do not restart any other member.");
+    public static final Code DEFRAGMENTING = new Code("defragmenting", Layer.LOAD, Severity.NOTE);
+    static final Code APPLY_LAG = new Code("apply-lag", Layer.LOAD, Severity.WARNING);
+    static final Code FOLLOWER_LAG = new Code("follower-lagging", Layer.LOAD, Severity.WARNING);
 
     private static final LogPattern DEFRAG_START_LINE = LogPattern.of("starting (?:to )?defragment", "^defragmenting$");
     private static final LogPattern DEFRAG_END_LINE = LogPattern.of(

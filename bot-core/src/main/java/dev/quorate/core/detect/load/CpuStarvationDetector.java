@@ -24,13 +24,7 @@ import java.util.Optional;
 
 /// etcd does not get the CPU when it needs it.
 public final class CpuStarvationDetector implements Detector {
-    static final Code STARVED = new Code(
-            "cpu-starved",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Everything is slow, and the log says `failed to send out heartbeat on time` although" + " fsync is fast.",
-            "etcd is throttled by its CPU limit, or other work takes the host's CPU.",
-            "`move leader` away from it. Then remove the limit, or move the other work.");
+    static final Code STARVED = new Code("cpu-starved", Layer.LOAD, Severity.WARNING);
 
     private static final LogPattern LATE_HEARTBEAT_LINE = LogPattern.of("failed to send out heartbeat on time");
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);

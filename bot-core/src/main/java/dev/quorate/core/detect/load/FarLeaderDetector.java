@@ -21,13 +21,7 @@ import java.util.stream.Stream;
 /// The leader stands at a far site, while a majority stands close together. The link is too quick for
 /// [SlowNetworkDetector], and yet every write crosses it. etcd never moves the leadership by itself.
 public final class FarLeaderDetector implements Detector {
-    private static final Code CODE = new Code(
-            "leader-far",
-            Layer.LOAD,
-            Severity.NOTE,
-            "Writes became slower with an election, and stay so.",
-            "The leader is far from the other members, which have a majority among themselves.",
-            "`move leader to X`.");
+    private static final Code CODE = new Code("leader-far", Layer.LOAD, Severity.NOTE);
 
     private static final Duration MIN_DISTANCE = Duration.ofMillis(10);
 

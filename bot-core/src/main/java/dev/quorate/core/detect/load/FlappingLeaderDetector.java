@@ -14,14 +14,7 @@ import java.util.List;
 
 /// The leader keeps changing. That is a symptom, so it is reported only where no cause is seen.
 public final class FlappingLeaderDetector implements Detector {
-    static final Code LEADER_FLAPPING = new Code(
-            "leader-flapping",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Clients get `leader changed` and `no leader` again and again.",
-            "Heartbeats arrive late: a disk, a CPU or the network stalls now and then.",
-            "Read the leader's log at the time of an election to find out which. A longer election"
-                    + " timeout helps in all three cases.");
+    static final Code LEADER_FLAPPING = new Code("leader-flapping", Layer.LOAD, Severity.WARNING);
 
     private static final int MIN_ELECTIONS = 4;
     private static final int MIN_SAMPLED_ELECTIONS = 2;

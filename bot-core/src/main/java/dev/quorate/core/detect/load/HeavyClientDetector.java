@@ -26,43 +26,11 @@ import java.util.stream.Stream;
 /// What clients do to a member: huge reads, watches that they do not drain or close, leases that they never give
 /// back, and a login for each request.
 public final class HeavyClientDetector implements Detector {
-    static final Code HUGE_READS = new Code(
-            "huge-reads",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Latency and memory spike, and the log says `took too long` for range requests.",
-            "A client reads a large prefix again and again.",
-            "Have that client paginate its reads, or use a watch instead.");
-    static final Code SLOW_WATCHERS = new Code(
-            "watchers-slow",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Clients get their events late, and etcd's memory grows.",
-            "Watchers do not read their events as fast as they come.",
-            "Find the client that does not read, and restart or repair it.");
-    static final Code LEASE_LEAK = new Code(
-            "leases-leak",
-            Layer.LOAD,
-            Severity.NOTE,
-            "The number of leases only grows.",
-            "A client grants leases with a long TTL, and never revokes them.",
-            "Have that client use one lease for many keys, or revoke them.");
-
-    private static final Code WATCHER_LEAK = new Code(
-            "watchers-many",
-            Layer.LOAD,
-            Severity.NOTE,
-            "etcd's memory grows, although its database is small.",
-            "A client opens watches, and never closes them.",
-            "Have that client cancel its watches, or watch one prefix in place of many keys.");
-
-    private static final Code MANY_LOGINS = new Code(
-            "logins-frequent",
-            Layer.LOAD,
-            Severity.NOTE,
-            "Small requests are slow, and etcd is busy with few of them.",
-            "A client logs in for each request, and etcd checks each password with bcrypt.",
-            "Have that client reuse its connection and its token.");
+    static final Code HUGE_READS = new Code("huge-reads", Layer.LOAD, Severity.WARNING);
+    static final Code SLOW_WATCHERS = new Code("watchers-slow", Layer.LOAD, Severity.WARNING);
+    static final Code LEASE_LEAK = new Code("leases-leak", Layer.LOAD, Severity.NOTE);
+    private static final Code WATCHER_LEAK = new Code("watchers-many", Layer.LOAD, Severity.NOTE);
+    private static final Code MANY_LOGINS = new Code("logins-frequent", Layer.LOAD, Severity.NOTE);
 
     private static final LogPattern RESPONSE_SIZE_FIELDS = LogPattern.of(
                     "response count ?= ?(\\d{1,12}),? response size ?= ?(\\d{1,15})",

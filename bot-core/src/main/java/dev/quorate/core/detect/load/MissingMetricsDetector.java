@@ -13,13 +13,7 @@ import java.util.List;
 
 /// Says what could not be checked, so that silence is not taken for health.
 public final class MissingMetricsDetector implements Detector {
-    static final Code METRICS_NOT_READ = new Code(
-            "metrics-not-read",
-            Layer.LOAD,
-            Severity.NOTE,
-            "No symptom.",
-            "A member answers, but does not serve `/metrics` where the bot can reach them.",
-            "Read them on its host, or add an address to `--listen-metrics-urls`.");
+    static final Code METRICS_NOT_READ = new Code("metrics-not-read", Layer.LOAD, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

@@ -18,13 +18,7 @@ import java.util.Optional;
 
 /// etcd has nearly as many files and connections open as it may.
 public final class OpenFilesDetector implements Detector {
-    static final Code TOO_MANY_FILES = new Code(
-            "too-many-open-files",
-            Layer.LOAD,
-            Severity.WARNING,
-            "New clients hang, or the log says `too many open files`.",
-            "etcd is near its file descriptor limit, usually because of client connections.",
-            "Find the client that leaks connections, or raise `LimitNOFILE`.");
+    static final Code TOO_MANY_FILES = new Code("too-many-open-files", Layer.LOAD, Severity.WARNING);
 
     public static final LogPattern FILE_LIMIT_LINE = LogPattern.of("too many open files")
             .orFrom("etcd v3.4.23 etcdserver/metrics.go", "of (?:the )?file descriptors? (?:are|limit is) used");

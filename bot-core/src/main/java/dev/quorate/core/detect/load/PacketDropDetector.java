@@ -22,13 +22,7 @@ import java.util.Optional;
 /// Large packets vanish between two members while small ones pass. Heartbeats and connection tests then work, and
 /// entries, snapshots and TLS handshakes do not.
 public final class PacketDropDetector implements Detector {
-    private static final Code PACKETS_DROPPED = new Code(
-            "large-packets-dropped",
-            Layer.HOST,
-            Severity.WARNING,
-            "A member runs and its ports are open, but it falls behind or never joins.",
-            "A host's MTU is larger than what the network between the members carries, as with a VPN or an overlay.",
-            "Lower the MTU on the hosts, or repair the link.");
+    private static final Code PACKETS_DROPPED = new Code("large-packets-dropped", Layer.HOST, Severity.WARNING);
 
     /// Three timeouts in a row take more than a second, which no single lost packet does.
     private static final int MIN_TIMEOUTS = 3;

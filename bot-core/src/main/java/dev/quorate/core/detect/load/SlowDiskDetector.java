@@ -25,13 +25,7 @@ import java.util.Optional;
 /// A disk that stalls or is slow throughout. The limits lie far above the 10 ms that etcd recommends: a busy disk that
 /// merely misses those is no incident.
 public final class SlowDiskDetector implements Detector {
-    static final Code SLOW = new Code(
-            "disk-slow",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Writes are slow or time out, the leader changes often, and the log says `slow" + " fdatasync`.",
-            "The disk takes too long to sync.",
-            "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
+    static final Code SLOW = new Code("disk-slow", Layer.LOAD, Severity.WARNING);
 
     public static final LogPattern SLOW_SYNC_LINE = LogPattern.of("slow fdatasync", "sync duration of");
     private static final Duration STALL_LATENCY = Duration.ofSeconds(1);

@@ -26,13 +26,7 @@ import java.util.stream.Stream;
 
 /// The way between two members that both answer is slow, or loses messages.
 public final class SlowNetworkDetector implements Detector {
-    static final Code SLOW = new Code(
-            "network-slow",
-            Layer.LOAD,
-            Severity.WARNING,
-            "Quorum reads and writes are slow, and streams between two members break.",
-            "The network between them is slow, or loses packets.",
-            "Repair the link. The election timeout has to be at least ten round trips.");
+    static final Code SLOW = new Code("network-slow", Layer.LOAD, Severity.WARNING);
 
     private static final LogPattern BUFFER_FULL_LINE = LogPattern.from(
             "etcd v3.4.23 etcdserver/api/rafthttp/peer.go",

@@ -27,43 +27,11 @@ import java.util.function.Predicate;
 
 /// The cluster lacks data that it once had, however healthy its members are.
 public final class DataLossDetector implements Detector {
-    public static final Code DATA_AHEAD = new Code(
-            "data-ahead",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "The cluster serves, but keys are missing and one member stays down.",
-            "A majority of the members restarted with empty or outdated disks. The member that is"
-                    + " down has the real data.",
-            "Keep etcd stopped on that member, and use `recover cluster from X`.");
-    public static final Code REVISION_WENT_BACK = new Code(
-            "revision-went-back",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "The cluster lacks writes that it had, whatever its revision is now.",
-            "The members came back with empty or older disks, or somebody restored them by hand.",
-            "Recover or restore the cluster from the copy that the finding names, or `accept data loss`.");
-    static final Code DATA_BEFORE_RESTORE = new Code(
-            "data-before-restore",
-            Layer.DATA,
-            Severity.WARNING,
-            "One member does not rejoin after a restore.",
-            "It still has the data from before the restore.",
-            "`replace member X`.");
-    static final Code WRITES_SET_ASIDE = new Code(
-            "writes-set-aside",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "Writes are missing after an aborted recovery.",
-            "They are in a data directory that was moved aside as a backup.",
-            "Copy out the keys that you need, then move the directory elsewhere.");
-
-    static final Code DATA_RETURNED = new Code(
-            "data-returned",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "The missing keys are back, but writes from the meantime may be gone.",
-            "The earlier data came back with the right disk, a restore by hand or a recovery.",
-            "Let the clients repeat those writes. The note ends after a day.");
+    public static final Code DATA_AHEAD = new Code("data-ahead", Layer.CLUSTER, Severity.CRITICAL);
+    public static final Code REVISION_WENT_BACK = new Code("revision-went-back", Layer.CLUSTER, Severity.CRITICAL);
+    static final Code DATA_BEFORE_RESTORE = new Code("data-before-restore", Layer.DATA, Severity.WARNING);
+    static final Code WRITES_SET_ASIDE = new Code("writes-set-aside", Layer.CLUSTER, Severity.NOTE);
+    static final Code DATA_RETURNED = new Code("data-returned", Layer.CLUSTER, Severity.NOTE);
 
     private static final Duration RETURN_NOTE_TIME = Duration.ofDays(1);
 

@@ -22,20 +22,8 @@ import java.util.stream.Collectors;
 /// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm. Only the hashes tell which
 /// member differs: up to 3.5 the alarm names no member, and in 3.6 it also names healthy ones.
 public final class InconsistencyDetector implements Detector {
-    public static final Code DATA_DIFFERS = new Code(
-            "data-differs",
-            Layer.DATA,
-            Severity.CRITICAL,
-            "Clients get different answers from different members, or the alarm CORRUPT is raised.",
-            "The members' data is not the same.",
-            "`replace member X` if the majority has all of its keys. Otherwise choose the side to keep.");
-    static final Code CORRUPT_ALARM = new Code(
-            "corrupt-alarm",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "`etcdserver: corrupt cluster`",
-            "The alarm CORRUPT is still raised.",
-            "Disarm it once all members hold the same data.");
+    public static final Code DATA_DIFFERS = new Code("data-differs", Layer.DATA, Severity.CRITICAL);
+    static final Code CORRUPT_ALARM = new Code("corrupt-alarm", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
     public List<Code> codes() {

@@ -22,13 +22,7 @@ import java.util.stream.Collectors;
 /// The members' hashes differed when a snapshot was taken. The watch asks for no hashes, so only this tells it. If the
 /// observation has compared the data itself, [InconsistencyDetector] reports that, with the cure.
 public final class SnapshotHashDetector implements Detector {
-    public static final Code CODE = new Code(
-            "snapshot-members-differ",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "The members had different hashes when a snapshot was taken.",
-            "A member's data is damaged, or has diverged from the others.",
-            "`diagnose` compares the data again, and names the cure.");
+    public static final Code CODE = new Code("snapshot-members-differ", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
     public List<Code> codes() {

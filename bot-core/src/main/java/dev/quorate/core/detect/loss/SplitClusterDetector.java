@@ -30,22 +30,8 @@ import java.util.stream.Stream;
 /// The hosts form more than one cluster.
 public final class SplitClusterDetector implements Detector {
 
-    static final Code LONE_MEMBER = new Code(
-            "cluster-of-its-own",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "One member is healthy, lists only itself, and has different keys.",
-            "A snapshot was restored on that host alone, or it was started with force-new-cluster or without data.",
-            "`replace member X`, unless it has newer data than the others.");
-
-    public static final Code SPLIT = new Code(
-            "split-cluster",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "Clients get different data from different endpoints.",
-            "The cluster has split in two, or an endpoint belongs to another cluster.",
-            "`stop member X` for a host that is no member. Otherwise choose the side to keep, then `recover cluster"
-                    + " from X`.");
+    static final Code LONE_MEMBER = new Code("cluster-of-its-own", Layer.CLUSTER, Severity.CRITICAL);
+    public static final Code SPLIT = new Code("split-cluster", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
     public List<Code> codes() {

@@ -32,20 +32,8 @@ public final class ClientUrlDetector implements Detector {
     private static final String AFFECTED_CLIENTS =
             "Clients that take their endpoints from the member list, such as Patroni and etcdctl --cluster,";
 
-    private static final Code URL_WRONG = new Code(
-            "client-url-wrong",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "Patroni or `etcdctl --cluster` cannot connect to a member that is up.",
-            "It advertises loopback, an address that is not its own, a wrong scheme, port or name, or nothing.",
-            "Correct advertise-client-urls, and restart the member.");
-    private static final Code URL_UNCONFIRMED = new Code(
-            "client-url-unconfirmed",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "No symptom behind NAT. Otherwise clients that follow the member list cannot connect.",
-            "Members advertise addresses that their hosts do not have.",
-            "If those are old addresses, correct advertise-client-urls.");
+    private static final Code URL_WRONG = new Code("client-url-wrong", Layer.CLUSTER, Severity.WARNING);
+    private static final Code URL_UNCONFIRMED = new Code("client-url-unconfirmed", Layer.CLUSTER, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

@@ -19,13 +19,7 @@ import java.util.List;
 /// An even number of voters survives no more failures than one voter less.
 public final class EvenVotersDetector implements Detector {
 
-    static final Code EVEN_VOTERS = new Code(
-            "even-voters",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "The cluster has 2, 4 or 6 voters.",
-            "A single member was added to or removed from a cluster of odd size.",
-            "`add member NAME at ADDRESS`.");
+    static final Code EVEN_VOTERS = new Code("even-voters", Layer.CLUSTER, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

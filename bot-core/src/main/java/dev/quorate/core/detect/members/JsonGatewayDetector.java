@@ -19,13 +19,7 @@ import java.util.Optional;
 /// Members that do not serve etcd's JSON gateway. Most clients do not need it, so that is only a note.
 public final class JsonGatewayDetector implements Detector {
     private static final String GATEWAY_VARIABLE = "ETCD_ENABLE_GRPC_GATEWAY";
-    private static final Code GATEWAY_OFF = new Code(
-            "gateway-off",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "Patroni or curl gets `404 page not found` from `/v3`, and etcdctl works.",
-            "The JSON gateway is off. Before 3.5 that is the default with a configuration file.",
-            "If a client needs it, set `enable-grpc-gateway: true`, then `restart members`.");
+    private static final Code GATEWAY_OFF = new Code("gateway-off", Layer.CLUSTER, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

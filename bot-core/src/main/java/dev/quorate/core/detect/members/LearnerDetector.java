@@ -23,23 +23,8 @@ public final class LearnerDetector implements Detector {
     private static final String IMPACT =
             "A learner has no vote. While it is in the member list, I cannot add or replace another" + " member.";
 
-    static final Code NOT_PROMOTED = new Code(
-            "learner-not-promoted",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "Adding a member fails with `too many learner members`, and one endpoint answers `rpc"
-                    + " not supported for learner`.",
-            "Somebody added a learner and never promoted it.",
-            "`promote member X`.");
-
-    static final Code NOT_IN_SYNC = new Code(
-            "learner-not-in-sync",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "A promotion fails with `can only promote a learner member which is in sync`.",
-            "The learner is down, has never started, or still receives data.",
-            "Wait if it is catching up. `start member X` joins one that has never started. Otherwise `remove member"
-                    + " X`.");
+    static final Code NOT_PROMOTED = new Code("learner-not-promoted", Layer.CLUSTER, Severity.WARNING);
+    static final Code NOT_IN_SYNC = new Code("learner-not-in-sync", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -29,13 +29,7 @@ public final class LeftoverMemberDetector implements Detector {
 
     private static final String KUBEADM_DATA_DIR = "/var/lib/etcd";
 
-    static final Code LEFTOVER = new Code(
-            "member-left-over",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "`member list` shows a member whose host has no etcd, and `kubeadm join` fails its etcd health check.",
-            "The host was reset or rebuilt, and its member was not removed. Or etcd 3.6 lists a former member.",
-            "`remove member X`, then let the host join again. For a former member on 3.6, follow `diagnose`.");
+    static final Code LEFTOVER = new Code("member-left-over", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -26,13 +26,7 @@ import java.util.function.Predicate;
 /// the usual repairs do harm. A new member gets the leader's database, with the same stale entries. And 3.6 panics at
 /// every start once it has to remove a member that its v2 store lacks, whichever member was asked.
 public final class MemberListDetector implements Detector {
-    public static final Code ENDPOINTS_DISAGREE = new Code(
-            "endpoints-disagree",
-            Layer.UNKNOWN,
-            Severity.CRITICAL,
-            "The endpoints report different members, or deny access.",
-            "A member's stored list is out of date, often after an upgrade to 3.6, or Quorate's login is wrong.",
-            "Follow `diagnose`. Do not use `etcdctl member remove` on an entry that only some members list.");
+    public static final Code ENDPOINTS_DISAGREE = new Code("endpoints-disagree", Layer.UNKNOWN, Severity.CRITICAL);
 
     private static final Version V3_5 = new Version(3, 5, 0);
 

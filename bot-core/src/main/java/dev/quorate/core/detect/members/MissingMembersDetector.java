@@ -21,13 +21,7 @@ import java.util.stream.Collectors;
 
 /// Hosts that should be members are none: a plan has left them out half way, or most members are gone at once.
 public final class MissingMembersDetector implements Detector {
-    public static final Code FEW_MEMBERS = new Code(
-            "few-members",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "The cluster is healthy, but has fewer members than it should.",
-            "A recovery was not finished, or members were removed.",
-            "`add member NAME at ADDRESS`, or `add members X,Y`.");
+    public static final Code FEW_MEMBERS = new Code("few-members", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

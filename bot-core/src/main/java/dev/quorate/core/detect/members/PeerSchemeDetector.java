@@ -27,13 +27,7 @@ import java.util.stream.Collectors;
 /// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
 /// cannot be changed without a quorum, so the settings have to go back first.
 public final class PeerSchemeDetector implements Detector {
-    public static final Code SCHEME_DIFFERS = new Code(
-            "peer-scheme-differs",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "`tls: first record does not look like a TLS handshake` between members.",
-            "TLS was switched on or off in the settings, and not in the member list.",
-            "Use the scheme from the member list in listen-peer-urls. Then switch one member at a" + " time.");
+    public static final Code SCHEME_DIFFERS = new Code("peer-scheme-differs", Layer.CLUSTER, Severity.WARNING);
 
     private static final LogPattern NOT_TLS_LINE = LogPattern.of("first record does not look like a TLS handshake")
             .orFrom("Go v1.26.8 net/http/client.go", "HTTP response to HTTPS client");

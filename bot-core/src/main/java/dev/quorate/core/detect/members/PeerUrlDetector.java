@@ -19,21 +19,8 @@ import java.util.Optional;
 /// The member list leads the others to a place where the member is not.
 public final class PeerUrlDetector implements Detector {
 
-    static final Code PEER_URL_WRONG = new Code(
-            "peer-url-wrong",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "The others log `dial tcp` errors for a member that runs.",
-            "Its peer URL in the member list differs from its settings in port, scheme or host.",
-            "`fix peer url of X`.");
-
-    static final Code ADDRESS_CHANGED = new Code(
-            "address-changed",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "A member is unreachable after its host got a new address.",
-            "The member list still has the old address.",
-            "Correct its settings, then `fix peer url of X`.");
+    static final Code PEER_URL_WRONG = new Code("peer-url-wrong", Layer.CLUSTER, Severity.WARNING);
+    static final Code ADDRESS_CHANGED = new Code("address-changed", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -26,21 +26,8 @@ import java.util.stream.Stream;
 /// A voter was added and has never started. It counts for the quorum from the moment of the add.
 public final class UnstartedMemberDetector implements Detector {
 
-    static final Code UNSTARTED = new Code(
-            "member-never-started",
-            Layer.CLUSTER,
-            Severity.WARNING,
-            "`member list` shows an unstarted member, and adding a member fails with `unhealthy" + " cluster`.",
-            "Somebody ran `member add`, and etcd never started there, or the peer URL is wrong.",
-            "`start member X` lets it join. `remove member X` removes the entry.");
-
-    static final Code COSTS_QUORUM = new Code(
-            "add-cost-the-quorum",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "The cluster stopped right after `member add`.",
-            "The new voter counts toward the quorum and has never started.",
-            "`start member X` lets it join. If that is impossible, `recover cluster from X`.");
+    static final Code UNSTARTED = new Code("member-never-started", Layer.CLUSTER, Severity.WARNING);
+    static final Code COSTS_QUORUM = new Code("add-cost-the-quorum", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
     public List<Code> codes() {

@@ -25,20 +25,8 @@ import java.util.stream.Collectors;
 
 /// What the table of versions says of the versions that run, and members that run different ones.
 public final class VersionDetector implements Detector {
-    static final Code KNOWN_BUG = new Code(
-            "version-has-known-bug",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "No symptom until a member crashes or restarts.",
-            "This release of etcd has a bug that can strike at any time.",
-            "Install a release with the fix, on one member at a time.");
-    static final Code MIXED_VERSIONS = new Code(
-            "versions-mixed",
-            Layer.CLUSTER,
-            Severity.NOTE,
-            "No symptom.",
-            "The members run different versions, as during an upgrade.",
-            "Finish the upgrade.");
+    static final Code KNOWN_BUG = new Code("version-has-known-bug", Layer.CLUSTER, Severity.NOTE);
+    static final Code MIXED_VERSIONS = new Code("versions-mixed", Layer.CLUSTER, Severity.NOTE);
 
     private static final LogPattern MEMBERSHIP_PANIC_LINE = LogPattern.from(
                     "etcd v3.4.23 etcdserver/api/membership/cluster.go", "(?i)remove", "(?i)ConfChange", "(?i)promot")

@@ -17,13 +17,7 @@ import java.util.stream.IntStream;
 /// Somebody has raised the number of replicas so far that the new pods are a majority. The bot's configuration and its
 /// Role lack them, so it sees only that they are no members.
 public final class AddedPodsDetector implements Detector {
-    public static final Code CODE = new Code(
-            "pods-not-members",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "Clients miss keys after the StatefulSet was scaled up.",
-            "The new pods were never added as members, and have started an empty cluster of their own.",
-            "Hold the new pods, and take the change back.");
+    public static final Code CODE = new Code("pods-not-members", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
     public List<Code> codes() {

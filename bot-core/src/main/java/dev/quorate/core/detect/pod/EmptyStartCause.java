@@ -24,13 +24,7 @@ import java.util.stream.Stream;
 /// Its log shows that for as long as it lasts: each request for a vote names the term of its last entry, and only a
 /// member that has never had a leader is still at term 1.
 public final class EmptyStartCause {
-    public static final Code VOTES_EMPTY = new Code(
-            "pod-started-empty",
-            Layer.DATA,
-            Severity.CRITICAL,
-            "There is no quorum, and a pod keeps logging `[logterm: 1, index: 3] sent MsgPreVote request`.",
-            "etcd has started there with an empty volume, under its old member id.",
-            "Hold that pod before you bring back any other member.");
+    public static final Code VOTES_EMPTY = new Code("pod-started-empty", Layer.DATA, Severity.CRITICAL);
 
     private static final LogPattern CAMPAIGN_LINE =
             LogPattern.of("\\[logterm: (\\d+), index: \\d+\\] sent Msg(?:Pre)?Vote request");

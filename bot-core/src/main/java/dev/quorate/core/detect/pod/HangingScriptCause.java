@@ -16,13 +16,7 @@ import java.util.Optional;
 /// Bitnami's script tries etcd with the output hidden, and waits for a line that never comes if that etcd crashes. The
 /// pod stays `Running` until its liveness probe ends it.
 final class HangingScriptCause implements PodCause {
-    private static final Code CODE = new Code(
-            "pod-start-script-hangs",
-            Layer.UNKNOWN,
-            Severity.WARNING,
-            "A pod with Bitnami's scripts is `Running`, nothing listens, and its log has no line of etcd.",
-            "The script waits for a trial start of etcd that has crashed, most often on damaged or missing data.",
-            "Read the hidden log in the pod. If the data is the fault, `replace member`.");
+    private static final Code CODE = new Code("pod-start-script-hangs", Layer.UNKNOWN, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

@@ -15,13 +15,7 @@ import java.util.regex.Pattern;
 /// The kernel kills etcd for its memory, or kubelet for a probe. Both end it with the code 137, and so does any other
 /// SIGKILL, so the reason and the events decide.
 final class KilledPodCause implements PodCause {
-    private static final Code OUT_OF_MEMORY = new Code(
-            "pod-oom-killed",
-            Layer.HOST,
-            Severity.WARNING,
-            "A pod restarts, and its last state is `OOMKilled`.",
-            "etcd needs more memory than its limit or its node allows.",
-            "Raise the memory limit, for that pod first.");
+    private static final Code OUT_OF_MEMORY = new Code("pod-oom-killed", Layer.HOST, Severity.WARNING);
     private static final Pattern QUANTITY = Pattern.compile("(\\d{1,12})([kMGT]|[KMGT]i)?");
 
     @Override

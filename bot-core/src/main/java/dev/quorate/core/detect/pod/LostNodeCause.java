@@ -11,13 +11,7 @@ import java.util.Optional;
 
 /// The node of a pod no longer reports to Kubernetes.
 final class LostNodeCause implements PodCause {
-    private static final Code CODE = new Code(
-            "pod-node-lost",
-            Layer.HOST,
-            Severity.WARNING,
-            "A pod stays `Running` or `Terminating`, and its etcd does not answer.",
-            "Its node is off, hangs, or is cut off from Kubernetes.",
-            "Bring the node back. Delete the pod by force only if the node is off for good.");
+    private static final Code CODE = new Code("pod-node-lost", Layer.HOST, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

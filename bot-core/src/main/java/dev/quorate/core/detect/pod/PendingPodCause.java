@@ -15,44 +15,16 @@ import java.util.Set;
 
 /// Kubernetes cannot start etcd's container: there is no pod, no node, no volume or no image.
 final class PendingPodCause implements PodCause {
-    private static final Code MISSING = newCode(
-            "pod-missing",
-            "A member has no pod.",
-            "The StatefulSet was scaled down, waits for an earlier pod, or may not create the pod.",
-            "Scale it up again, or remove what the events name.");
-    private static final Code CLAIM_UNBOUND = newCode(
-            "pod-claim-unbound",
-            "A pod stays `Pending`, and so does its claim.",
-            "No volume fits the claim, or its provisioner fails.",
-            "Provide a volume.");
-    private static final Code UNSCHEDULABLE = newCode(
-            "pod-unschedulable",
-            "A pod stays `Pending`.",
-            "No node can take it, often because its volume is on a node that is cordoned, full or gone.",
-            "Make room on that node. Give up the claim only if its volume is lost.");
-    private static final Code VOLUME_UNATTACHED = newCode(
-            "pod-volume-unattached",
-            "A pod stays `ContainerCreating`, with `FailedAttachVolume` or `FailedMount`.",
-            "Its volume is still attached to another node, or is not there.",
-            "Repair the volume. Do not delete the claim.");
-    private static final Code IMAGE = newCode(
-            "pod-image-unavailable",
-            "A pod is in `ImagePullBackOff` or `ErrImagePull`.",
-            "The image's name is wrong, it has left the registry, or the node cannot pull it.",
-            "Correct the image, or take the rollout back.");
-    private static final Code CANNOT_START = newCode(
-            "pod-cannot-start",
-            "A pod is in `CreateContainerConfigError`, or its init container fails.",
-            "A Secret, a ConfigMap, the pod's network or an init container keeps etcd from starting.",
-            "Repair what kubelet names.");
+    private static final Code MISSING = new Code("pod-missing", Layer.HOST, Severity.WARNING);
+    private static final Code CLAIM_UNBOUND = new Code("pod-claim-unbound", Layer.HOST, Severity.WARNING);
+    private static final Code UNSCHEDULABLE = new Code("pod-unschedulable", Layer.HOST, Severity.WARNING);
+    private static final Code VOLUME_UNATTACHED = new Code("pod-volume-unattached", Layer.HOST, Severity.WARNING);
+    private static final Code IMAGE = new Code("pod-image-unavailable", Layer.HOST, Severity.WARNING);
+    private static final Code CANNOT_START = new Code("pod-cannot-start", Layer.HOST, Severity.WARNING);
 
     private static final Set<String> IMAGE_REASONS =
             Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
     private static final String DATA_UNHARMED = "Its data is not the problem, and a new member would not help.";
-
-    private static Code newCode(String id, String symptom, String cause, String cure) {
-        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
-    }
 
     @Override
     public List<Code> codes() {

@@ -26,13 +26,7 @@ import java.util.stream.Stream;
 /// The volume of a pod is full or empty, or its data is damaged or no member's. Only etcd's log tells, unless
 /// a plan has left the pod held with its helper. Most codes are those of the same faults on a host.
 final class PodDataCause implements PodCause {
-    private static final Code REPAIR_UNFINISHED = new Code(
-            "pod-repair-unfinished",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "A pod has the image `" + PodTemplate.HELD_IMAGE + "`.",
-            "A plan or the printed commands are still running, or did not run to their end.",
-            "Do what `diagnose` says now.");
+    private static final Code REPAIR_UNFINISHED = new Code("pod-repair-unfinished", Layer.PROCESS, Severity.WARNING);
 
     /// What etcd says to the file `proxy`: beside `member`, and without it.
     private static final LogPattern START_LOCK_LINE = LogPattern.from(

@@ -15,44 +15,11 @@ import java.util.stream.Stream;
 
 /// What threatens a member whose pod works now.
 public final class PodRiskDetector implements Detector {
-    private static final Code NOT_DURABLE = new Code(
-            "pod-data-not-durable",
-            Layer.HOST,
-            Severity.NOTE,
-            "No symptom, until the pod is deleted or its node is drained.",
-            "The next pod may not find the data, as on an `emptyDir`, a deleted claim, or a `hostPath` tied to no"
-                    + " node.",
-            "Delete no pod. Save a snapshot, and then tie the pod to its node, or move the cluster to claims.");
-    private static final Code SCRIPTS_DELETE_DATA = new Code(
-            "bitnami-deletes-data",
-            Layer.HOST,
-            Severity.NOTE,
-            "A pod loses its data after a restart, or the cluster goes back to a snapshot.",
-            "Bitnami's scripts remove the member at each stop, or restore a snapshot when they see no quorum.",
-            "Turn off `removeMemberOnContainerTermination` and `disasterRecovery.enabled` in the chart.");
-
-    private static final Code HOOK_REMOVES = new Code(
-            "pod-hook-removes-member",
-            Layer.HOST,
-            Severity.NOTE,
-            "A member leaves the cluster whenever its pod stops.",
-            "The preStop hook of etcd's container runs `etcdctl member remove`.",
-            "Take that hook out of the chart.");
-    private static final Code HOOK_UNKNOWN = new Code(
-            "pod-hook-unknown",
-            Layer.HOST,
-            Severity.NOTE,
-            "No symptom. etcd's container has a preStop hook that Quorate has not read, or does not understand.",
-            "Some hooks remove the member whenever its pod stops, and others do nothing.",
-            "Read the hook. With the Role for repairs, Quorate reads it itself.");
-
-    private static final Code NONE_READY = new Code(
-            "pods-not-ready",
-            Layer.CLUSTER,
-            Severity.CRITICAL,
-            "etcd has a quorum, and clients of its Service cannot connect.",
-            "No pod passes its readiness probe, so the Service has no endpoint.",
-            "Repair what the probe's events name. Pods that have just started become ready by themselves.");
+    private static final Code NOT_DURABLE = new Code("pod-data-not-durable", Layer.HOST, Severity.NOTE);
+    private static final Code SCRIPTS_DELETE_DATA = new Code("bitnami-deletes-data", Layer.HOST, Severity.NOTE);
+    private static final Code HOOK_REMOVES = new Code("pod-hook-removes-member", Layer.HOST, Severity.NOTE);
+    private static final Code HOOK_UNKNOWN = new Code("pod-hook-unknown", Layer.HOST, Severity.NOTE);
+    private static final Code NONE_READY = new Code("pods-not-ready", Layer.CLUSTER, Severity.CRITICAL);
 
     /// So many kills are a pattern, also if etcd happens to be up between two of them.
     private static final int REPEATED_KILLS = 3;

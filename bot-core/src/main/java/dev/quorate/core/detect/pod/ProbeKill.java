@@ -19,20 +19,8 @@ import java.util.Optional;
 /// kubelet has killed etcd for a probe. Many charts ask for the health of the whole cluster, so the member itself may
 /// be sound. What the probe asks, how it has failed, and what the other pods did meanwhile tell which it is.
 record ProbeKill(ObservedPod pod, PodFacts.Event kill) {
-    static final Code OWN_FAULT = new Code(
-            "pod-killed-by-probe",
-            Layer.HOST,
-            Severity.WARNING,
-            "A pod restarts with the event \"failed liveness probe\" or \"failed startup probe\".",
-            "kubelet kills an etcd that is slow, or that is cut off from the others.",
-            "Give the probe more time, for that pod first.");
-    static final Code CONSEQUENCE = new Code(
-            "pod-killed-with-cluster",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "Pods restart for a probe that asks `/health`, `/readyz` or `etcdctl endpoint health`.",
-            "Such a probe fails on a sound member while the cluster has no quorum, or the database is full.",
-            "Repair the cluster. Afterwards, point the liveness probe at `/livez`.");
+    static final Code OWN_FAULT = new Code("pod-killed-by-probe", Layer.HOST, Severity.WARNING);
+    static final Code CONSEQUENCE = new Code("pod-killed-with-cluster", Layer.PROCESS, Severity.WARNING);
 
     private static final LogPattern FULL_LINE = LogPattern.from(
                     "etcd v3.6.17 etcdhttp/health.go", "serving /health false due to an alarm.*NOSPACE")

@@ -20,20 +20,8 @@ import java.util.function.Predicate;
 
 /// A new template does not work, or Kubernetes is only just replacing the pod.
 final class RolloutCause implements PodCause {
-    static final Code STUCK = new Code(
-            "pod-rollout-stuck",
-            Layer.HOST,
-            Severity.WARNING,
-            "`kubectl rollout status` waits for ever, and the newest pod is not ready.",
-            "etcd does not come up with the new template.",
-            "Take the rollout back, for that pod first.");
-    static final Code STARTING = new Code(
-            "pod-starting",
-            Layer.PROCESS,
-            Severity.WARNING,
-            "A member is down while its pod is terminating, or is new.",
-            "A rolling update, a drain or a person is replacing the pod.",
-            "Wait. Restart no other pod meanwhile.");
+    static final Code STUCK = new Code("pod-rollout-stuck", Layer.HOST, Severity.WARNING);
+    static final Code STARTING = new Code("pod-starting", Layer.PROCESS, Severity.WARNING);
 
     /// A start that takes longer is no longer just a start.
     private static final Duration USUAL_START = Duration.ofMinutes(3);

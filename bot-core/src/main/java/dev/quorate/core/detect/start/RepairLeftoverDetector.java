@@ -23,25 +23,9 @@ import java.util.stream.Stream;
 /// What a repair has left on a host, and what the next start of etcd would read.
 
 public final class RepairLeftoverDetector implements Detector {
-    private static final Code FORCE_FLAG_LEFT = newCode(
-            "force-new-cluster-left",
-            "No symptom until etcd restarts and removes all other members.",
-            "force-new-cluster is still set after a recovery.",
-            "Remove the setting. No restart is needed.");
-    private static final Code FILES_LEFT = newCode(
-            "repair-files-left",
-            "No symptom until etcd restarts with settings that were meant for one start.",
-            "A repair did not remove its drop-ins.",
-            "Finish or abort the run, or remove the files.");
-    private static final Code SECOND_MANIFEST = newCode(
-            "second-manifest",
-            "Changes to etcd's manifest have no effect, or the pod flaps.",
-            "A copy of the manifest is in kubelet's folder, and kubelet reads it too.",
-            "Move the copy out of that folder.");
-
-    private static Code newCode(String id, String symptom, String cause, String cure) {
-        return new Code(id, Layer.CLUSTER, Severity.WARNING, symptom, cause, cure);
-    }
+    private static final Code FORCE_FLAG_LEFT = new Code("force-new-cluster-left", Layer.CLUSTER, Severity.WARNING);
+    private static final Code FILES_LEFT = new Code("repair-files-left", Layer.CLUSTER, Severity.WARNING);
+    private static final Code SECOND_MANIFEST = new Code("second-manifest", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Code> codes() {

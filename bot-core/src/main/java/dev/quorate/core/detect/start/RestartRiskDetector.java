@@ -26,53 +26,15 @@ import java.util.stream.Stream;
 /// Members that run, and would not come back from a restart. The process goes by what it read at its start; this goes
 /// by what lies on the disk now.
 public final class RestartRiskDetector implements Detector {
-    private static final Code LACKS_FILE = newCode(
-            "restart-lacks-file",
-            "A certificate, a key, a settings file, the etcd binary or its image is gone or unusable.",
-            "Put it back before anything restarts etcd.");
-    private static final Code BAD_SETTING = newCode(
-            "restart-bad-setting",
-            "The installed etcd refuses the settings on disk, or the unit is masked.",
-            "Correct the setting before anything restarts etcd.");
-    private static final Code UNFIT_VERSION = newCode(
-            "restart-unfit-version",
-            "The installed etcd is older than the cluster, skips a minor version, or refuses the data.",
-            "Install the version that is running, or the next minor one.");
-    private static final Code LACKS_DATA = newCode(
-            "restart-without-data",
-            "The data directory in the settings does not hold the member's write-ahead log, or etcd"
-                    + " may not write there.",
-            "Correct the setting, the mount or the owner.");
-    private static final Code SMALL_QUOTA = newCode(
-            "restart-small-quota",
-            "The quota in the settings on disk is smaller than the database, so a restart raises NOSPACE.",
-            "Raise the quota before anything restarts etcd.");
-    private static final Code UNUSABLE_CERTIFICATE = new Code(
-            "certificate-unusable",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd runs, and every new TLS connection to it fails.",
-            "A certificate file is damaged, or the key belongs to another certificate.",
-            "Install a matching certificate and key. etcd does not need a restart.");
-
-    public static final Code UNIT_NOT_RELOADED = new Code(
-            "unit-not-reloaded",
-            Layer.PROCESS,
-            Severity.NOTE,
-            "systemctl warns that the unit \"changed on disk\".",
-            "The unit or a drop-in was changed, and systemd has not read it.",
-            "Read the change, then reload systemd.");
-    private static final Code OTHER_VERSION_INSTALLED = new Code(
-            "other-version-installed",
-            Layer.PROCESS,
-            Severity.NOTE,
-            "No symptom yet.",
-            "The installed version of etcd differs from the running one. Any restart changes the" + " version.",
-            "`restart members`, at a time of your choice.");
-
-    private static Code newCode(String id, String cause, String cure) {
-        return new Code(id, Layer.PROCESS, Severity.WARNING, "No symptom until etcd restarts.", cause, cure);
-    }
+    private static final Code LACKS_FILE = new Code("restart-lacks-file", Layer.PROCESS, Severity.WARNING);
+    private static final Code BAD_SETTING = new Code("restart-bad-setting", Layer.PROCESS, Severity.WARNING);
+    private static final Code UNFIT_VERSION = new Code("restart-unfit-version", Layer.PROCESS, Severity.WARNING);
+    private static final Code LACKS_DATA = new Code("restart-without-data", Layer.PROCESS, Severity.WARNING);
+    private static final Code SMALL_QUOTA = new Code("restart-small-quota", Layer.PROCESS, Severity.WARNING);
+    private static final Code UNUSABLE_CERTIFICATE = new Code("certificate-unusable", Layer.HOST, Severity.WARNING);
+    public static final Code UNIT_NOT_RELOADED = new Code("unit-not-reloaded", Layer.PROCESS, Severity.NOTE);
+    private static final Code OTHER_VERSION_INSTALLED =
+            new Code("other-version-installed", Layer.PROCESS, Severity.NOTE);
 
     @Override
     public List<Code> codes() {

@@ -31,13 +31,7 @@ import java.util.stream.Stream;
 /// Shows the few kinds of warning that stand out in the members' logs of the last hour. It names no cause, so it
 /// needs no pattern for a line: lines are of one kind if they differ only in their numbers and their quoted requests.
 public final class RecentWarnings {
-    public static final Code CODE = new Code(
-            "recent-warnings",
-            Layer.UNKNOWN,
-            Severity.NOTE,
-            "Clients have had errors, and the cluster looks healthy or the cause is unknown.",
-            "etcd has logged warnings or errors in the last hour, or its counters of slow operations have risen.",
-            "Compare the times of the quoted lines with those of the clients' errors.");
+    public static final Code CODE = new Code("recent-warnings", Layer.UNKNOWN, Severity.NOTE);
 
     /// A minor line is shown from this many in an hour on.
     static final int MIN_MINOR_COUNT = 30;
