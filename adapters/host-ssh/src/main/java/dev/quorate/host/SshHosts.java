@@ -59,11 +59,6 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final SshSettings settings;
     private final Map<Address, Integer> clientPorts;
 
-    /// Uses a [Redactor] that knows none of our own secrets.
-    public SshHosts(SshSettings settings, Clock clock) {
-        this(settings, clock, new Redactor(), new SshConnectionFactory(clock));
-    }
-
     /// All output from a host passes through `redaction`.
     public SshHosts(SshSettings settings, Clock clock, Redactor redaction, SshConnectionFactory factory) {
         this.factory = factory;

@@ -47,7 +47,7 @@ final class HostProbeRunnerTest {
         files = Files.createDirectory(temporary.toRealPath().resolve("files"));
         host = new ScriptedHost(temporary);
         host.behave(shell -> shell.runForReal(System.getenv("PATH"), _ -> {}));
-        hosts = new SshHosts(
+        hosts = SshHostsFixture.create(
                 new SshSettings("root", host.privateKey(), host.knownHosts(), host.port(), Map.of()), new TestClock());
     }
 

@@ -36,7 +36,7 @@ final class JournalFollowerTest {
     @BeforeEach
     void a_host_and_our_way_to_it() throws IOException {
         host = new ScriptedHost(directory);
-        hosts = new SshHosts(host.settings(), new TestClock());
+        hosts = SshHostsFixture.create(host.settings(), new TestClock());
     }
 
     @AfterEach

@@ -43,7 +43,7 @@ final class SlowSudoTest {
                 .isZero();
         host = new ScriptedHost(directory);
         host.behaveFromTheStart(this::runWithSlowSudo);
-        hosts = new SshHosts(host.settings(), new TestClock());
+        hosts = SshHostsFixture.create(host.settings(), new TestClock());
     }
 
     @AfterEach

@@ -58,7 +58,7 @@ final class SshHostsTest {
     @BeforeEach
     void a_host_and_our_way_to_it() throws IOException {
         host = new ScriptedHost(directory);
-        hosts = new SshHosts(host.settings(), new TestClock());
+        hosts = SshHostsFixture.create(host.settings(), new TestClock());
     }
 
     @AfterEach
@@ -313,7 +313,7 @@ final class SshHostsTest {
     @Test
     void a_host_that_takes_the_connection_and_says_nothing_is_a_timeout_in_time() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
+                var frozen = SshHostsFixture.create(at(silent.getLocalPort()), new TestClock())) {
             var view = assertTimeoutPreemptively(
                     Await.DEADLINE, () -> LongDeadlines.except(() -> frozen.observe(HOST, Optional.empty(), SHORT)));
             assertThat(view)
@@ -358,7 +358,7 @@ final class SshHostsTest {
     @Test
     void an_act_that_cannot_be_sent_soon_never_is() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
+                var frozen = SshHostsFixture.create(at(silent.getLocalPort()), new TestClock())) {
             var outcome = assertTimeoutPreemptively(
                     Await.DEADLINE, () -> frozen.execute(new Action.Fence(HOST, UNIT), Await.DEADLINE.multipliedBy(2)));
             assertThat(outcome).isInstanceOf(CallOutcome.Refused.class);

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Pager;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.http.paging.AlertmanagerClient;
 import dev.quorate.http.paging.HeartbeatUrl;
@@ -50,7 +50,7 @@ final class PagingClientsTest {
     private volatile HttpHandler answer = call -> ends(call, 200);
 
     @AutoClose
-    private final WebClient client = new WebClient(Network.withJavaDefaults(), WebClient.DEADLINE);
+    private final WebClient client = new WebClient(DirectNetwork.INSTANCE, WebClient.DEADLINE);
 
     PagingClientsTest() throws IOException {
         server.createContext("/", call -> {
@@ -137,7 +137,7 @@ final class PagingClientsTest {
             call.sendResponseHeaders(200, 0);
             call.getResponseBody().flush();
         };
-        try (var hasty = new WebClient(Network.withJavaDefaults(), Duration.ofSeconds(1))) {
+        try (var hasty = new WebClient(DirectNetwork.INSTANCE, Duration.ofSeconds(1))) {
             var alertmanager = new AlertmanagerClient(hasty, URI.create(base), Optional.empty(), Map.of());
             assertThatThrownBy(() -> alertmanager.send(List.of())).hasMessage(base + " does not answer within 1 s");
         }

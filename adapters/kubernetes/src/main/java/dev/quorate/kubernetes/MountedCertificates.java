@@ -12,9 +12,6 @@ import java.util.Optional;
 public record MountedCertificates(
         List<String> secrets, Optional<SecretKey> ca, Optional<Pair> server, Optional<Pair> client) {
 
-    public static final MountedCertificates NONE =
-            new MountedCertificates(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
-
     public MountedCertificates {
         secrets = List.copyOf(secrets);
     }

@@ -37,7 +37,7 @@ final class StatefulSetLayoutTest {
                         "peers",
                         "etcd",
                         false,
-                        MountedCertificates.NONE,
+                        new MountedCertificates(List.of(), Optional.empty(), Optional.empty(), Optional.empty()),
                         Optional.of(new SecretKey("login", "root"))));
     }
 

@@ -53,10 +53,6 @@ public final class EncryptedStorage implements OffSiteStorage {
         return storage;
     }
 
-    AgeKeys keys() {
-        return keys;
-    }
-
     static boolean isCopyName(String name) {
         return COPY_NAME.matcher(name).matches();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.snapshot.FakeAws.Reply;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class AwsBucketTest {
                         "",
                         "eu-west-1",
                         credentials(kind),
-                        Network::withJavaDefaults,
+                        () -> DirectNetwork.INSTANCE,
                         aws.clock),
                 "prod");
     }

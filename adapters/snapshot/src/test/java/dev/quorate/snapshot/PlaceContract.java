@@ -24,7 +24,11 @@ abstract class PlaceContract {
     abstract FileStorage shelf() throws IOException;
 
     EncryptedStorage place() throws IOException {
-        return new EncryptedStorage(shelf(), AgeKeys.of(Files.readString(key("age.key")), List.of()));
+        return new EncryptedStorage(shelf(), keys());
+    }
+
+    AgeKeys keys() throws IOException {
+        return AgeKeys.of(Files.readString(key("age.key")), List.of());
     }
 
     private Path key(String name) throws IOException {

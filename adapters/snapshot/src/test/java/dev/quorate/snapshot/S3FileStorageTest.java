@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import dev.quorate.contract.S3Server;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ final class S3FileStorageTest extends PlaceContract {
                 "etcd/",
                 "us-east-1",
                 credentials(secret),
-                Network::withJavaDefaults,
+                () -> DirectNetwork.INSTANCE,
                 new SettableClock(Fixtures.NOON));
     }
 
@@ -67,7 +67,7 @@ final class S3FileStorageTest extends PlaceContract {
                 credentials(S3Server.SECRET),
                 server::network,
                 new SettableClock(Fixtures.NOON));
-        return new EncryptedStorage(new S3FileStorage(bucket, cluster()), place().keys());
+        return new EncryptedStorage(new S3FileStorage(bucket, cluster()), keys());
     }
 
     private String cluster() {
@@ -104,7 +104,7 @@ final class S3FileStorageTest extends PlaceContract {
 
     @Test
     void a_wrong_key_is_named_by_its_code() throws Exception {
-        var wrong = new EncryptedStorage(new S3FileStorage(bucket("backups", "another"), "prod"), place().keys());
+        var wrong = new EncryptedStorage(new S3FileStorage(bucket("backups", "another"), "prod"), keys());
 
         assertThatThrownBy(wrong::testAccess)
                 .hasMessage(server.url() + " answers HTTP 403 SignatureDoesNotMatch. Check the secret from the test");

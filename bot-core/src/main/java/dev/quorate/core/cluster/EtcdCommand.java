@@ -55,11 +55,13 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
     public static Optional<HostView.UnitFacts> findUnitShowing(String flag, Address host, ClusterState seen) {
         var isInScript = seen.facts(host).stream()
                 .flatMap(facts -> facts.symptoms().scriptFlags().stream())
-                .anyMatch(word -> word.equals(variable(flag)) || word.equals("--" + flag));
+                .anyMatch(word -> word.equals(SettingNames.toVariable(flag)) || word.equals("--" + flag));
         return seen.unit(host)
                 .filter(unit -> !unit.masked())
                 .filter(unit -> unit.configFile().isPresent()
-                        || (!isInScript && (unit.setting(variable(flag)).isPresent() || showsAllSettings(unit))));
+                        || (!isInScript
+                                && (unit.setting(SettingNames.toVariable(flag)).isPresent()
+                                        || showsAllSettings(unit))));
     }
 
     private static boolean showsAllSettings(HostView.UnitFacts unit) {
@@ -76,9 +78,5 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
     /// The names of the flags that the unit gives to etcd, or to whatever passes them on.
     public static List<String> flags(HostView.UnitFacts unit) {
         return flags(unit.container().map(Container::command).orElseGet(() -> unit.expanded(unit.arguments())));
-    }
-
-    public static String variable(String flag) {
-        return SettingNames.toVariable(flag);
     }
 }

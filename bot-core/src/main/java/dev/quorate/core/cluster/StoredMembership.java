@@ -19,15 +19,13 @@ import java.util.stream.Collectors;
 ///
 /// A later patch release inherits those entries, so only the minor version counts.
 ///
-/// - `snapshot`: the newest Raft snapshot, or [RaftSnapshot#NONE]
+/// - `snapshot`: the newest Raft snapshot; at index 0 if there is none
 /// - `firstIndex`: of the first log entry that was read
 /// - `changes`: those among the entries that were read, in their order
 public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long firstIndex, List<ConfChange> changes) {
 
     /// The members as of one log index. They are empty if the file could not be read.
-    public record RaftSnapshot(long index, List<One> members) {
-        public static final RaftSnapshot NONE = new RaftSnapshot(0, List.of());
-    }
+    public record RaftSnapshot(long index, List<One> members) {}
 
     /// Raft's own record of the roles. From 3.5 on, the database has it beside the member list.
     public record ConfState(Set<MemberId> voters, Set<MemberId> learners) {

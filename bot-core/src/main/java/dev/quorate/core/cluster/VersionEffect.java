@@ -157,24 +157,14 @@ public enum VersionEffect {
 
     /// When an effect matters.
     public enum Moment {
-        ANY_TIME("at any time"),
-        CHANGING_MEMBERS("members change"),
-        STARTING_ALONE("one member starts alone, as in `recover cluster`"),
-        RESTORING("a snapshot is restored"),
-        DEFRAGMENTING("a member is defragmented"),
-        FOUNDING("a member starts without data"),
-        UPGRADING("you upgrade to the next minor version"),
-        ARRIVING("you upgrade from the previous minor version");
-
-        private final String words;
-
-        Moment(String words) {
-            this.words = words;
-        }
-
-        public String words() {
-            return words;
-        }
+        ANY_TIME,
+        CHANGING_MEMBERS,
+        STARTING_ALONE,
+        RESTORING,
+        DEFRAGMENTING,
+        FOUNDING,
+        UPGRADING,
+        ARRIVING
     }
 
     private final Moment moment;
@@ -228,15 +218,6 @@ public enum VersionEffect {
                 .findLastPatch(version.major(), version.minor())
                 .filter(last -> last.patch() < Integer.MAX_VALUE)
                 .map(last -> new Version(last.major(), last.minor(), last.patch() + 1));
-    }
-
-    /// Returns the first release of a minor version that has all known fixes; empty if nothing was fixed.
-    public static Optional<Version> firstWithout(int major, int minor) {
-        return Arrays.stream(values())
-                .flatMap(row -> row.affectedRanges().findLastPatch(major, minor).stream())
-                .filter(last -> last.patch() < Integer.MAX_VALUE)
-                .max(Version::compareTo)
-                .map(last -> new Version(major, minor, last.patch() + 1));
     }
 
     /// Everything, without the final period: `etcd 3.6.2 may panic ... (etcd-io/etcd#20340). Install ...`.

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.members.JoinAdvice;
-import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -18,11 +17,6 @@ public record DownMemberDetector(List<HostCause> causes) implements Detector {
 
     public DownMemberDetector {
         causes = List.copyOf(causes);
-    }
-
-    @Override
-    public List<Code> codes() {
-        return causes.stream().flatMap(cause -> cause.codes().stream()).toList();
     }
 
     @Override

@@ -19,8 +19,6 @@ import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.detect.loss.InconsistencyDetector;
 import dev.quorate.core.detect.loss.SnapshotHashDetector;
 import dev.quorate.core.detect.members.MissingMembersDetector;
-import dev.quorate.core.detect.warnings.RecentWarnings;
-import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -37,25 +35,6 @@ import java.util.stream.Stream;
 /// here: following the first cure must never be worse than doing nothing.
 public final class Findings {
     private Findings() {}
-
-    /// Every code that a finding can have.
-    public static List<Code> codes() {
-        var codes = new ArrayList<Code>();
-        Detectors.all().forEach(detector -> codes.addAll(detector.codes()));
-        Detectors.forReports().forEach(detector -> codes.addAll(detector.codes()));
-        codes.addAll(List.of(
-                QuorumLoss.QUORUM_HIDDEN,
-                QuorumLoss.QUORUM_UNKNOWN,
-                QuorumLoss.NO_QUORUM,
-                QuorumLoss.MAJORITY_UNREACHABLE,
-                QuorumLoss.MAJORITY_LOST));
-        codes.addAll(List.of(
-                QuorumLoss.ALL_PEER_URLS_WRONG,
-                UnexplainedFaults.DOWN_CAUSE_UNKNOWN,
-                UnexplainedFaults.NEW_CONNECTIONS_FAIL,
-                RecentWarnings.CODE));
-        return List.copyOf(codes);
-    }
 
     /// Returns the findings in the order in which to act on them.
     public static List<Finding> detect(ClusterState seen) {
@@ -194,7 +173,7 @@ public final class Findings {
 
     /// Whether keys were deleted that etcd's history may hold only for minutes.
     public static boolean isMassDeletion(Finding finding) {
-        return new DeletedKeysDetector().codes().contains(finding.code());
+        return finding.code().equals(DeletedKeysDetector.DELETED);
     }
 
     public static boolean isAboutOpenRun(Finding finding) {

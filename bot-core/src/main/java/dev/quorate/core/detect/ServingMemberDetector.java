@@ -37,11 +37,6 @@ public final class ServingMemberDetector implements Detector {
                     + " quorum.";
 
     @Override
-    public List<Code> codes() {
-        return List.of(PEER_UNREACHABLE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var found = new ArrayList<Finding>();
         ObservedHost.all(seen)
@@ -65,9 +60,13 @@ public final class ServingMemberDetector implements Detector {
 
     /// Whether it says that, or names the cause.
     public static boolean isAboutLink(Finding finding) {
-        return isBrokenLink(finding)
-                || Stream.of(new DnsFailureCause(), new WebProxyCause(), new BlockedPeerPortCause())
-                        .anyMatch(cause -> cause.codes().contains(finding.code()));
+        return Set.of(
+                        PEER_UNREACHABLE,
+                        DnsFailureCause.UNRESOLVED,
+                        WebProxyCause.PEERS_BEHIND_PROXY,
+                        BlockedPeerPortCause.CODE,
+                        BlockedPeerPortCause.ON_LOOPBACK)
+                .contains(finding.code());
     }
 
     /// Returns the hosts from which it is worth trying the peers' ports.

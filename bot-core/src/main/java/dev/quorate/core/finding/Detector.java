@@ -2,12 +2,9 @@ package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.ClusterState;
 import java.util.List;
+
 /// Recognizes one cause, or a few that are close kin. It is pure: the same observation gives the same findings.
-
 public interface Detector {
-
-    /// Every kind of finding that it can make.
-    List<Code> codes();
 
     /// Finds nothing where the observation lacks the facts. It never guesses.
     List<Finding> in(ClusterState seen);

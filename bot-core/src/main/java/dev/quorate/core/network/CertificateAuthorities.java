@@ -40,13 +40,9 @@ public final class CertificateAuthorities {
 
     private CertificateAuthorities() {}
 
-    static X509ExtendedTrustManager javaDefaultTrust() {
-        return trustManagerFor(null);
-    }
-
     static X509ExtendedTrustManager buildTrustManager(
             Map<String, String> environment, List<Path> bundles, Optional<Path> caFile) throws ConnectionBlocked {
-        var all = new HashSet<Certificate>(List.of(javaDefaultTrust().getAcceptedIssuers()));
+        var all = new HashSet<Certificate>(List.of(trustManagerFor(null).getAcceptedIssuers()));
         Stream.concat(pathsInVariable(environment, "SSL_CERT_FILE"), bundles.stream())
                 .map(CertificateAuthorities::readCertificates)
                 .filter(found -> !found.isEmpty())

@@ -60,11 +60,6 @@ public final class Network {
         }
     }
 
-    /// Uses only Java's own settings.
-    public static Network withJavaDefaults() {
-        return new Network(WebProxySelector.NONE, CertificateAuthorities.javaDefaultTrust());
-    }
-
     /// `https` and `wss` take `HTTPS_PROXY`; `http` and `ws` take `HTTP_PROXY`.
     public Optional<WebProxy> proxyFor(URI url) {
         return proxies.proxyFor(Destination.of(url));

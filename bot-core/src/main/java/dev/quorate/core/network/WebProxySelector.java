@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 /// Picks the proxy for a URL from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. The lower case wins, as in curl. Without
 /// a variable, Java's own settings apply, such as `-Dhttps.proxyHost`.
 final class WebProxySelector extends ProxySelector {
-    static final WebProxySelector NONE =
-            new WebProxySelector(Optional.empty(), Optional.empty(), NoProxyList.parse(""));
 
     private static final NoProxyList LOOPBACK = NoProxyList.parse("localhost,127.0.0.0/8,::1");
 

@@ -1,6 +1,5 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.incident.TimeFormat;
 import java.util.List;
 
 /// What a post-mortem is about: an incident, or a run that belongs to none.
@@ -9,9 +8,6 @@ public sealed interface Episode permits IncidentSummary, RunRecap {
     String shortId();
 
     Recap recap();
-
-    /// How all of its times are written.
-    TimeFormat timeFormat();
 
     /// Six lines for a chat: its duration, cause, impact, repair, data, and what is left to do.
     default List<String> recapLines() {

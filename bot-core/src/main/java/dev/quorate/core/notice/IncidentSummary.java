@@ -52,7 +52,7 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
         return "Incident " + shortId() + (cluster.isEmpty() ? "" : " on " + cluster);
     }
 
-    @Override
+    /// How all of its times are written.
     public TimeFormat timeFormat() {
         return TimeFormat.of(Stream.concat(incident.listTimes(), runs.stream().flatMap(RunRecap::listTimes)));
     }

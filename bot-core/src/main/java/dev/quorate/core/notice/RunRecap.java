@@ -43,7 +43,7 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         return run.digest().brief();
     }
 
-    @Override
+    /// How all of its times are written.
     public TimeFormat timeFormat() {
         return TimeFormat.of(listTimes());
     }

@@ -8,7 +8,7 @@ import java.util.Locale;
 /// The kind of a [Refusal]. Scripts and tests go by it, so the refusal's words can be changed freely. An `id()` never
 /// changes, and later versions may add codes.
 public enum RefusalCode {
-    /// The refusal was read from the store, which keeps only its words, or comes from a runbook that names no code.
+    /// The refusal was read from the store, which keeps only its words.
     UNSPECIFIED,
 
     // The message

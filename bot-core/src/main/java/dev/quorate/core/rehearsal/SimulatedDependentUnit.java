@@ -29,12 +29,6 @@ final class SimulatedDependentUnit {
         }
     }
 
-    /// A start by a boot or by `Restart=`. It starts etcd too, and fails for good if that is masked.
-    void restart(SimulatedHost host) {
-        host.shouldRun = !host.masked && !host.isLocked();
-        state = host.masked || failsAtStart ? State.FAILED : State.RUNNING;
-    }
-
     DependentUnits.Unit toUnitFacts(String name) {
         return new DependentUnits.Unit(name, DependentUnits.Kind.DAEMON, state, true, isBoundToEtcd, true);
     }

@@ -28,8 +28,6 @@ public record WatchSettings(
 
     public static final Duration DEFAULT_HOST_CHECK_INTERVAL = Duration.ofHours(1);
 
-    public static final WatchSettings OFF = new WatchSettings(Map.of(), false, DEFAULT_INTERVAL);
-
     public WatchSettings {
         onCall = Map.copyOf(onCall);
         memberDownDelays = Map.copyOf(memberDownDelays);

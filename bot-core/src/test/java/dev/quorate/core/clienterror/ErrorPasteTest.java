@@ -3,7 +3,7 @@ package dev.quorate.core.clienterror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.DeclaredCodes;
 import dev.quorate.core.finding.Code;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ final class ErrorPasteTest {
     @Test
     void every_finding_that_a_row_names_exists() {
         assertThat(ErrorPaste.TABLE.stream().flatMap(error -> error.codes().stream()))
-                .isSubsetOf(Findings.codes().stream().map(Code::id).toList());
+                .isSubsetOf(DeclaredCodes.list().stream().map(Code::id).toList());
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ final class StoredMembershipTest {
                 new ConfChange(6, Kind.PROMOTE, voter(2)),
                 new ConfChange(7, Kind.UPDATE, moved));
 
-        assertThat(new StoredMembership(database("3.5.0", voter(1), learner(2)), RaftSnapshot.NONE, 1, log)
+        assertThat(new StoredMembership(database("3.5.0", voter(1), learner(2)), new RaftSnapshot(0, List.of()), 1, log)
                         .membersAtCommit(100))
                 .containsExactly(moved, voter(2));
     }
@@ -89,7 +89,7 @@ final class StoredMembershipTest {
                 new ConfChange(3, Kind.ADD, learner(2)),
                 new ConfChange(4, Kind.ADD, learner(3)));
 
-        assertThat(new StoredMembership(database("3.5.0", voter(1), learner(2)), RaftSnapshot.NONE, 1, log)
+        assertThat(new StoredMembership(database("3.5.0", voter(1), learner(2)), new RaftSnapshot(0, List.of()), 1, log)
                         .membersAtCommit(100))
                 .containsExactly(voter(1), learner(2));
     }

@@ -50,10 +50,7 @@ final class VersionEffectTest {
     }
 
     @Test
-    void the_table_knows_the_first_release_without_faults() {
-        assertThat(VersionEffect.firstWithout(3, 5)).contains(version("3.5.37"));
-        assertThat(VersionEffect.firstWithout(3, 6)).contains(version("3.6.18"));
-        assertThat(VersionEffect.firstWithout(3, 8)).isEmpty();
+    void the_table_knows_the_first_release_without_a_fault() {
         assertThat(VersionEffect.PROMOTION_NOT_SAVED.next(version("3.5.3"))).contains(version("3.5.20"));
         assertThat(VersionEffect.V2_WRITES_STOP_START.next(version("3.5.3"))).isEmpty();
     }

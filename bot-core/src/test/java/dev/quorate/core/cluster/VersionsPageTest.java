@@ -28,7 +28,16 @@ public final class VersionsPageTest {
     }
 
     private static String section(VersionEffect.Moment moment) {
-        var heading = moment.words().startsWith("at ") ? capitalize(moment.words()) : "When " + moment.words();
+        var heading = switch (moment) {
+            case ANY_TIME -> "At any time";
+            case CHANGING_MEMBERS -> "When members change";
+            case STARTING_ALONE -> "When one member starts alone, as in `recover cluster`";
+            case RESTORING -> "When a snapshot is restored";
+            case DEFRAGMENTING -> "When a member is defragmented";
+            case FOUNDING -> "When a member starts without data";
+            case UPGRADING -> "When you upgrade to the next minor version";
+            case ARRIVING -> "When you upgrade from the previous minor version";
+        };
         return "### " + heading + "\n\n"
                 + Arrays.stream(VersionEffect.values())
                         .filter(row -> row.moment() == moment)

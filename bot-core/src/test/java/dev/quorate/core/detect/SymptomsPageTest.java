@@ -26,14 +26,14 @@ class SymptomsPageTest {
 
     @Test
     void the_page_lists_every_finding() throws IOException {
-        assertThat(findFaults(Files.readAllLines(PAGE), Findings.codes()))
+        assertThat(findFaults(Files.readAllLines(PAGE), DeclaredCodes.list()))
                 .as("what to change in docs/reference/symptoms.md")
                 .isEmpty();
     }
 
     @Test
     void no_two_findings_share_a_code() {
-        assertThat(Findings.codes().stream().map(Code::id))
+        assertThat(DeclaredCodes.list().stream().map(Code::id))
                 .doesNotHaveDuplicates()
                 .allMatch(id -> id.matches("[a-z]+(-[a-z]+)*"));
     }

@@ -62,6 +62,6 @@ enum Fault {
         host.reloadSystemd();
         host.stopEtcd();
         host.shouldRun = host.enabled;
-        host.dependents.values().forEach(unit -> unit.restart(host));
+        host.dependents.values().forEach(unit -> SimulatedUnits.restart(unit, host));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.DependentUnits.State;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +32,14 @@ public final class SimulatedUnits {
     /// Ends its process, which systemd then restarts.
     public void crash(int number) {
         var host = world.hosts.get(number - 1);
-        on(host).restart(host);
+        restart(on(host), host);
         world.runUntilStable();
+    }
+
+    /// A start by a boot or by `Restart=`. It starts etcd too, and fails for good if that is masked.
+    static void restart(SimulatedDependentUnit unit, SimulatedHost host) {
+        host.shouldRun = !host.masked && !host.isLocked();
+        unit.state = host.masked || unit.failsAtStart ? DependentUnits.State.FAILED : DependentUnits.State.RUNNING;
     }
 
     private SimulatedDependentUnit on(SimulatedHost host) {

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -94,7 +94,7 @@ public final class SampleRuns {
                                 Mark.forward(3), List.of(new PlannedDeletion(new ClusterId(7), 9, 2, 5, 9))),
                         new RunEvent.Rebooted(Mark.forward(3), Plans.HOST, "other"),
                         new RunEvent.Diagnosed(
-                                List.of(Findings.codes().getFirst().on(Plans.HOST, "10.0.1.2 is unwell."))));
+                                List.of(OpenRunDetector.RUN_HALTED.on(Plans.HOST, "10.0.1.2 is unwell."))));
             case "recovered" -> List.of(new RunEvent.Recovered("step 1 was untouched."));
             case "closed" ->
                 List.of(new RunEvent.Closed(

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionsPageTest;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,9 +89,9 @@ final class ReleaseReportTest {
     void no_fix_is_newer_than_the_newest_known_release() {
         for (var line : KnownReleases.LINES) {
             var newest = line.newest();
-            assertThat(VersionEffect.firstWithout(newest.major(), newest.minor())
-                            .orElseThrow())
-                    .isLessThanOrEqualTo(newest);
+            assertThat(Arrays.stream(VersionEffect.values()).flatMap(effect -> effect.next(newest).stream()))
+                    .isNotEmpty()
+                    .allMatch(fix -> fix.compareTo(newest) <= 0);
             assertThat(KnownReleases.ADVISORIES.stream().flatMap(advisory -> advisory.fixes().stream()))
                     .filteredOn(newest::sameMinor)
                     .allMatch(fix -> fix.compareTo(newest) <= 0);

@@ -52,7 +52,7 @@ record RenderCommand(Arguments given, Clock clock, CommandOutput streams) implem
     }
 
     private NewHost parseNewHost() {
-        if (!NewHost.isValidName(given.requireOperand(NAME))) {
+        if (!Address.isValid(given.requireOperand(NAME))) {
             throw given.usageError("NAME may only contain letters, digits and ._:- and must not start with a dash.");
         }
         if (!NewHost.isValidAddress(given.requireOperand(ADDRESS))) {

@@ -7,10 +7,10 @@ import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.ChatMarkup;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.deploy.chatfaults.FailingFront;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ final class DiscordChannel implements ChatRoom {
                 Optional.of(discord.gatewayUrl()),
                 new DiscordToken(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD),
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
         var chat = new DiscordChat(
                 settings, new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues), bot);
         engine.connect(List.of(chat));

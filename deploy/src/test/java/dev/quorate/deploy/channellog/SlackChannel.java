@@ -10,9 +10,9 @@ import dev.quorate.chat.slack.fake.VisibleText;
 import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.deploy.chatfaults.FailingFront;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,7 @@ final class SlackChannel implements ChatRoom {
         Await.until("the end of the last bot's socket", () -> slack.openSockets() == 0);
         var mode = new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN));
         var settings = new SlackSettings(
-                front.before(slack.apiUrl()), new SlackToken(FakeSlack.BOT_TOKEN), mode, Network.withJavaDefaults());
+                front.before(slack.apiUrl()), new SlackToken(FakeSlack.BOT_TOKEN), mode, DirectNetwork.INSTANCE);
         var chat = new SlackChat(settings, bot);
         engine.connect(List.of(chat));
         engine.recover();

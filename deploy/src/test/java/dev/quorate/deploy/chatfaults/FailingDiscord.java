@@ -5,8 +5,8 @@ import dev.quorate.chat.discord.DiscordSettings;
 import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.ForgeryStage;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class FailingDiscord implements FailingService {
                 Optional.of(discord.gatewayUrl()),
                 new DiscordToken(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD),
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
         var engine = stage.engine();
         var chat = new DiscordChat(
                 settings, new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues), bot);

@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.api.SlackToken;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.ForgeryStage;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class FailingSlack implements FailingService {
                         front.before(slack.apiUrl()),
                         new SlackToken(FakeSlack.BOT_TOKEN),
                         mode,
-                        Network.withJavaDefaults()),
+                        DirectNetwork.INSTANCE),
                 bot);
         stage.connect(chat);
         chat.start(stage.engine(), SlackMenus.of(stage.engine()));

@@ -9,10 +9,10 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.ChatFixture;
 import dev.quorate.deploy.forgery.ForgeryStage;
@@ -85,7 +85,7 @@ final class DiscordFixture implements ChatFixture {
                         Optional.of(discord.gatewayUrl()),
                         new DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD),
-                        Network.withJavaDefaults()),
+                        DirectNetwork.INSTANCE),
                 new DiscordChat.SlashCommands(
                         forgeryStage.engine().listCommands(), forgeryStage.engine()::suggestValues),
                 new RemoteChat.Dependencies(

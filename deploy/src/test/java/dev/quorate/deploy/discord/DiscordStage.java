@@ -12,7 +12,6 @@ import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
@@ -25,6 +24,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.forgery.ThreadPicture;
@@ -67,7 +67,7 @@ final class DiscordStage implements AutoCloseable {
                         Optional.of(discord.gatewayUrl()),
                         new DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD),
-                        Network.withJavaDefaults()),
+                        DirectNetwork.INSTANCE),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 new RemoteChat.Dependencies(
                         store,

@@ -10,12 +10,12 @@ import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.stage.TestCluster;
@@ -69,7 +69,7 @@ final class BotWithBothChats implements AutoCloseable {
                         new dev.quorate.chat.slack.api.SlackToken(FakeSlack.BOT_TOKEN),
                         new dev.quorate.chat.slack.SlackSettings.Mode.Socket(
                                 new dev.quorate.chat.slack.api.SlackToken(FakeSlack.APP_TOKEN)),
-                        Network.withJavaDefaults()),
+                        DirectNetwork.INSTANCE),
                 new RemoteChat.Dependencies(
                         store, _ -> List.of(), engine::chooseEndpoint, clock, Optional.empty(), ChatDecorator.NONE));
         discordChat = new DiscordChat(
@@ -78,7 +78,7 @@ final class BotWithBothChats implements AutoCloseable {
                         Optional.of(discord.gatewayUrl()),
                         new dev.quorate.chat.discord.api.DiscordToken(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD),
-                        Network.withJavaDefaults()),
+                        DirectNetwork.INSTANCE),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 new RemoteChat.Dependencies(
                         store, _ -> List.of(), engine::chooseEndpoint, clock, Optional.empty(), ChatDecorator.NONE));

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.ssh.SshConnectionFactory;
 import dev.quorate.host.ssh.SshSettings;
 import dev.quorate.host.ssh.SshSettings.Keys;
 import java.io.IOException;
@@ -193,7 +195,9 @@ final class BastionLabTest {
         var bastion = new Address("10.0.1.4");
         var login =
                 new SshSettings.Login(bastion, 22, "core", keys, Lab.STATE.resolve("known_hosts"), Optional.empty());
-        try (var hosts = new SshHosts(new SshSettings(_ -> login, Map.of()), new WallClock())) {
+        var clock = new WallClock();
+        try (var hosts = new SshHosts(
+                new SshSettings(_ -> login, Map.of()), clock, new Redactor(), new SshConnectionFactory(clock))) {
             return hosts.observe(bastion, Optional.empty(), Await.DEADLINE) instanceof HostView.Unreached unreached
                     ? unreached.why()
                     : "";

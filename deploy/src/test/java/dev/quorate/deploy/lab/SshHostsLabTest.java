@@ -9,9 +9,11 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.ssh.SshConnectionFactory;
 import dev.quorate.host.ssh.SshSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -26,9 +28,12 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 @Tag("hosts")
 final class SshHostsLabTest extends HostContract {
+    private static final WallClock CLOCK = new WallClock();
     private static final SshHosts HOSTS = new SshHosts(
             new SshSettings("core", Lab.STATE.resolve("id_ed25519"), Lab.STATE.resolve("known_hosts"), 22, Map.of()),
-            new WallClock());
+            CLOCK,
+            new Redactor(),
+            new SshConnectionFactory(CLOCK));
 
     @Override
     protected HostPort hosts() {

@@ -10,9 +10,11 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.ssh.SshConnectionFactory;
 import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -186,7 +188,12 @@ final class SshdLabTest {
 
     private SshHosts hosts(Path userKey, String known) throws IOException {
         var file = Files.writeString(folder.resolve("known_hosts"), known + "\n");
-        return new SshHosts(new SshSettings("core", userKey, file, 22, Map.of()), new WallClock());
+        var clock = new WallClock();
+        return new SshHosts(
+                new SshSettings("core", userKey, file, 22, Map.of()),
+                clock,
+                new Redactor(),
+                new SshConnectionFactory(clock));
     }
 
     private static Obstacle obstacle(HostView view) {

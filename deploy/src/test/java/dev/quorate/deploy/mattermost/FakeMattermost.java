@@ -7,8 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.chat.mattermost.MattermostSettings;
 import dev.quorate.contract.FlushingServer;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.testing.ChatMarkup;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.EditOracle;
 import dev.quorate.core.testing.ViolationLog;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 "http://127.0.0.1:" + http.getAddress().getPort() + "/",
                 Optional.of("ws://127.0.0.1:" + getPort()),
                 token,
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
     }
 
     /// Passes on the URL and the body of each request from now on.

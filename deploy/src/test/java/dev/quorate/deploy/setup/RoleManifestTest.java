@@ -41,7 +41,7 @@ final class RoleManifestTest {
                 "etcd-headless",
                 "etcd",
                 true,
-                MountedCertificates.NONE,
+                new MountedCertificates(List.of(), Optional.empty(), Optional.empty(), Optional.empty()),
                 Optional.empty());
     }
 }

@@ -9,10 +9,10 @@ import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.ChatFixture;
 import dev.quorate.deploy.forgery.ForgeryStage;
@@ -233,6 +233,6 @@ final class SlackFixture implements ChatFixture {
                 slack.apiUrl(),
                 new SlackToken(FakeSlack.BOT_TOKEN),
                 new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN)),
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
     }
 }

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -117,7 +118,12 @@ final class ReleasedStore {
 
     /// `release` is the folder among the resources.
     static Engine served(String release, Path folder, SqlAuditRecord journal) throws IOException {
-        return served(release, folder, journal, WatchSettings.OFF, new SettableClock(SOON_AFTER));
+        return served(
+                release,
+                folder,
+                journal,
+                new WatchSettings(Map.of(), false, WatchSettings.DEFAULT_INTERVAL),
+                new SettableClock(SOON_AFTER));
     }
 
     static Engine served(String release, Path folder, SqlAuditRecord journal, WatchSettings watch, Clock clock)

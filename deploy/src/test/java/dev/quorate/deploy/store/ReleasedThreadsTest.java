@@ -17,7 +17,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
@@ -25,6 +24,7 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.stage.TestCluster;
@@ -217,8 +217,7 @@ final class ReleasedThreadsTest {
     static SlackChat chat(FakeSlack slack, RemoteChat.Dependencies dependencies) {
         var socket = new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN));
         return new SlackChat(
-                new SlackSettings(
-                        slack.apiUrl(), new SlackToken(FakeSlack.BOT_TOKEN), socket, Network.withJavaDefaults()),
+                new SlackSettings(slack.apiUrl(), new SlackToken(FakeSlack.BOT_TOKEN), socket, DirectNetwork.INSTANCE),
                 dependencies);
     }
 
@@ -230,7 +229,7 @@ final class ReleasedThreadsTest {
                         Optional.of(discord.gatewayUrl()),
                         token,
                         Set.of(FakeDiscord.GUILD),
-                        Network.withJavaDefaults()),
+                        DirectNetwork.INSTANCE),
                 new DiscordChat.SlashCommands(engine.listCommands(), engine::suggestValues),
                 dependencies);
     }

@@ -10,15 +10,17 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.ssh.SshConnectionFactory;
 import dev.quorate.host.ssh.SshSettings;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
@@ -62,7 +64,7 @@ final class StreamingBot {
                 api,
                 new SlackToken(FakeSlack.BOT_TOKEN),
                 new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN)),
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
         slack = new SlackChat(
                 settings,
                 new RemoteChat.Dependencies(
@@ -75,8 +77,9 @@ final class StreamingBot {
         var keys = Path.of(arguments[1]);
         var ssh = new SshSettings(
                 "root", keys.resolve("key"), keys.resolve("known_hosts"), Integer.parseInt(arguments[2]), Map.of());
+        var sshClock = new HeldClock();
         try (var record = SqliteAuditRecord.open(own.resolve("quorate.db"));
-                var hosts = new SshHosts(ssh, new HeldClock())) {
+                var hosts = new SshHosts(ssh, sshClock, new Redactor(), new SshConnectionFactory(sshClock))) {
             var kept = record.store();
             var disk = new StoreDisk(own);
             var store =

@@ -8,7 +8,6 @@ import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.settings.SettingNames;
-import dev.quorate.runbooks.steps.BootstrapSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +78,7 @@ final class ListenUrlValidator {
 
     private static String describeSetting(HostView.UnitFacts unit, String variable) {
         return unit.setting(variable)
-                .map(value -> "sets " + BootstrapSettings.toKey(variable) + " to " + value)
-                .orElse("does not set " + BootstrapSettings.toKey(variable));
+                .map(value -> "sets " + SettingNames.toFlag(variable) + " to " + value)
+                .orElse("does not set " + SettingNames.toFlag(variable));
     }
 }

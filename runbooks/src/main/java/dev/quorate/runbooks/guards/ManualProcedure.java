@@ -399,8 +399,7 @@ public final class ManualProcedure {
     private List<SettingWriter.Line> listLines(Address host, boolean hasFile, SortedMap<String, String> settings) {
         var own = HostSettings.of(host, seen);
         return settings.entrySet().stream()
-                .flatMap(
-                        one -> own.listLinesIf(hasFile, BootstrapSettings.toKey(one.getKey()), one.getValue()).stream())
+                .flatMap(one -> own.listLinesIf(hasFile, SettingNames.toFlag(one.getKey()), one.getValue()).stream())
                 .toList();
     }
 

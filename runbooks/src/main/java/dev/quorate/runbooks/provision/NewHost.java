@@ -6,13 +6,9 @@ import dev.quorate.core.cluster.Address;
 /// are safe in a command line, a list of `NAME=URL` and YAML.
 public record NewHost(String name, Address address) {
     public NewHost {
-        if (!isValidName(name) || !isValidAddress(address.value())) {
+        if (!Address.isValid(name) || !isValidAddress(address.value())) {
             throw new IllegalArgumentException("not a new host: " + name + " at " + address);
         }
-    }
-
-    public static boolean isValidName(String text) {
-        return Address.isValid(text);
     }
 
     /// An address has no port, so a colon means IPv6. Other members must be able to connect to it.

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.pod.PodAddress;
+import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -137,7 +138,7 @@ record PeerUrlFinder(Address host, ClusterState seen) {
     }
 
     private Optional<String> readSetting(String flag) {
-        var variable = EtcdCommand.variable(flag);
+        var variable = SettingNames.toVariable(flag);
         var pod = seen.pod(host);
         if (pod.isPresent()) {
             var template = pod.get().template();

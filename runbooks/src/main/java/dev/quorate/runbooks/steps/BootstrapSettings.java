@@ -59,7 +59,7 @@ public record BootstrapSettings(List<Peer> others, String name, List<Url> own, M
     }
 
     static boolean isBootstrapVariable(String variable) {
-        return SettingNames.isVariable(variable) && isBootstrapKey(toKey(variable));
+        return SettingNames.isVariable(variable) && isBootstrapKey(SettingNames.toFlag(variable));
     }
 
     static boolean isBootstrapFlag(String flag) {
@@ -69,10 +69,5 @@ public record BootstrapSettings(List<Peer> others, String name, List<Url> own, M
     /// Converts `--initial-cluster` to `ETCD_INITIAL_CLUSTER`.
     static String toVariable(String flag) {
         return SettingNames.toVariable(flag.replaceFirst("--?", ""));
-    }
-
-    /// Converts `ETCD_INITIAL_CLUSTER` to `initial-cluster`: the flag, and the key in a configuration file.
-    public static String toKey(String variable) {
-        return SettingNames.toFlag(variable);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
 
     UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
         var added = new TreeMap<String, String>();
-        bootstrap.settings().forEach((variable, value) -> added.put(BootstrapSettings.toKey(variable), value));
+        bootstrap.settings().forEach((variable, value) -> added.put(SettingNames.toFlag(variable), value));
         if (!unit.memberName().equals(bootstrap.name())) {
             added.put("name", bootstrap.name());
         }
@@ -30,7 +31,7 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
 
     UnitOverrides.Result forSingleStart(SortedMap<String, String> settings) {
         var added = new TreeMap<String, String>();
-        settings.forEach((variable, value) -> added.put(BootstrapSettings.toKey(variable), value));
+        settings.forEach((variable, value) -> added.put(SettingNames.toFlag(variable), value));
         return buildOverrides(added, _ -> false);
     }
 

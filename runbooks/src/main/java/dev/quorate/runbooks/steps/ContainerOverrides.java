@@ -116,7 +116,7 @@ record ContainerOverrides(
                     + " under `env`");
         }
         var command = new ArrayList<>(EnvironmentOverrides.removeFlags(container.command(), dropped));
-        settings.forEach((variable, value) -> command.add("--" + BootstrapSettings.toKey(variable) + "=" + value));
+        settings.forEach((variable, value) -> command.add("--" + SettingNames.toFlag(variable) + "=" + value));
         var list = command.stream()
                 .map(word -> "      \""
                         + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"")

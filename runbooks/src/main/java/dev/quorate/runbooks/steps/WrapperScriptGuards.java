@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.settings.SettingNames;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,11 +38,10 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
     Optional<Refusal> refuseIfScriptSets(Set<String> variables) {
         return variables.stream()
                 .filter(variable -> scriptWords()
-                        .anyMatch(
-                                word -> word.equals(variable) || word.equals("--" + BootstrapSettings.toKey(variable))))
+                        .anyMatch(word -> word.equals(variable) || word.equals("--" + SettingNames.toFlag(variable))))
                 .findFirst()
                 .map(variable -> refuse(
-                        "sets " + BootstrapSettings.toKey(variable)
+                        "sets " + SettingNames.toFlag(variable)
                                 + ". I have to change that while the new member replays the Raft log, or it may raise"
                                 + " NOSPACE.",
                         "that setting",
@@ -56,7 +56,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
         }
         var variable = word.startsWith("--") ? BootstrapSettings.toVariable(word) : word;
         var unknown = variable.startsWith("ETCD_")
-                && ESSENTIAL_FLAGS.contains("--" + BootstrapSettings.toKey(variable))
+                && ESSENTIAL_FLAGS.contains("--" + SettingNames.toFlag(variable))
                 && unit.setting(variable).isEmpty();
         return unknown || BootstrapSettings.isBootstrapVariable(word)
                 ? Optional.of(refuse(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.DeclaredCodes;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.incident.Incident;
@@ -39,7 +39,7 @@ final class HousekeepingNightTest {
 
     @Test
     void all_housekeeping_is_a_note() {
-        assertThat(Findings.codes().stream().filter(Code::isHousekeeping))
+        assertThat(DeclaredCodes.list().stream().filter(Code::isHousekeeping))
                 .hasSize(5)
                 .allMatch(code -> code.severity() == Severity.NOTE);
     }

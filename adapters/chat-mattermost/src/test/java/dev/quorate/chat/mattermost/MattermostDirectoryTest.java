@@ -3,10 +3,10 @@ package dev.quorate.chat.mattermost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,8 +50,8 @@ final class MattermostDirectoryTest {
         });
         server.start();
         var url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
-        try (var rest = new MattermostRest(
-                new MattermostSettings(url, Optional.empty(), "token", Network.withJavaDefaults()))) {
+        try (var rest =
+                new MattermostRest(new MattermostSettings(url, Optional.empty(), "token", DirectNetwork.INSTANCE))) {
             var refusal = new MattermostDirectory(rest, new SettableClock(Instant.EPOCH)).refusalFor("bob", "ops");
 
             assertThat(refusal.map(Refusal::code)).isEqualTo(Optional.ofNullable(expected));

@@ -9,12 +9,12 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import java.net.InetAddress;
@@ -43,7 +43,7 @@ final class HttpChatTest {
                     slack.apiUrl(),
                     new SlackToken(FakeSlack.BOT_TOKEN),
                     new SlackSettings.Mode.Http(listen, new SlackToken(SECRET)),
-                    Network.withJavaDefaults());
+                    DirectNetwork.INSTANCE);
             try (var chat = new SlackChat(
                     settings,
                     new RemoteChat.Dependencies(

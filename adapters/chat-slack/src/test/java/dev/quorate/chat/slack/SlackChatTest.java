@@ -17,7 +17,6 @@ import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.json.StoredJson;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.port.store.Store;
@@ -30,6 +29,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import java.time.Duration;
@@ -108,7 +108,7 @@ final class SlackChatTest {
                 slack.apiUrl(),
                 new SlackToken(FakeSlack.BOT_TOKEN),
                 new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN)),
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
     }
 
     private static void reads(String transcript) {

@@ -10,6 +10,7 @@ import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.host.ScriptResult;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
@@ -59,7 +60,7 @@ final class SnapshotSendingTest {
         snapshot = directory.resolve("prod.db");
         host = new ScriptedHost(directory);
         host.behaveFromTheStart(shell -> forReal(shell, shell.in()::transferTo));
-        hosts = new SshHosts(
+        hosts = SshHostsFixture.create(
                 new SshSettings("root", host.privateKey(), host.knownHosts(), host.port(), Map.of()), new TestClock());
     }
 

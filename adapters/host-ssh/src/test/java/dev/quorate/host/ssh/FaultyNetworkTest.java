@@ -12,6 +12,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptCommand;
@@ -60,7 +61,7 @@ final class FaultyNetworkTest {
                 host.knownHosts(),
                 Files.readString(host.knownHosts()).replace(":" + host.port() + " ", ":" + proxy.port() + " "));
         settings = new SshSettings("core", host.privateKey(), host.knownHosts(), proxy.port(), Map.of());
-        hosts = new SshHosts(settings, new TestClock());
+        hosts = SshHostsFixture.create(settings, new TestClock());
     }
 
     @AfterEach

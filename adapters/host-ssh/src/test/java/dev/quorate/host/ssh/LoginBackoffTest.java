@@ -9,6 +9,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.host.Fixtures;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +54,7 @@ final class LoginBackoffTest {
             shell.say(Fixtures.text("look-running.out"));
             shell.exit(0);
         });
-        try (var hosts = new SshHosts(host.settings(), clock)) {
+        try (var hosts = SshHostsFixture.create(host.settings(), clock)) {
             assertThat(unreached(hosts).why()).isEqualTo("it refuses my key for user core");
             clock.pass(Duration.ofMillis(4_900));
             assertThat(unreached(hosts).why()).isEqualTo("it refuses my key for user core");
@@ -71,7 +72,7 @@ final class LoginBackoffTest {
             shell.say(Fixtures.text("look-running.out"));
             shell.exit(0);
         });
-        try (var hosts = new SshHosts(host.settings(), clock)) {
+        try (var hosts = SshHostsFixture.create(host.settings(), clock)) {
             host.pinAnotherKey();
             assertThat(unreached(hosts).obstacle()).isEqualTo(Obstacle.HOST_KEY);
             Files.writeString(host.knownHosts(), right);
@@ -84,7 +85,7 @@ final class LoginBackoffTest {
     void an_sshd_that_turns_our_address_away_is_named_and_left_alone() throws IOException {
         var connections = new AtomicInteger();
         try (var sshd = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                var hosts = new SshHosts(at(sshd.getLocalPort()), clock)) {
+                var hosts = SshHostsFixture.create(at(sshd.getLocalPort()), clock)) {
             Thread.ofVirtual().start(() -> turnAway(sshd, connections));
             var unreached = unreached(hosts);
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.LOGIN);

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.Fixtures;
 import dev.quorate.host.ScriptedHost;
-import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -266,7 +266,7 @@ final class OpenSshTrustTest {
 
     /// Returns why the bot refuses the host, if it does.
     private static Optional<String> askBot(ScriptedHost host, String name) {
-        try (var hosts = new SshHosts(host.settings(), new TestClock())) {
+        try (var hosts = SshHostsFixture.create(host.settings(), new TestClock())) {
             if (hosts.observe(new Address(name), Optional.empty(), Await.DEADLINE)
                     instanceof HostView.Unreached unreached) {
                 assertThat(unreached.obstacle()).as(unreached.why()).isEqualTo(HostView.Obstacle.HOST_KEY);

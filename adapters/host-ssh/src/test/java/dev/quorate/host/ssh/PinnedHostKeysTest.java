@@ -10,6 +10,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.host.Fixtures;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ final class PinnedHostKeysTest {
             shell.say(Fixtures.text("look-running.out"));
             shell.exit(0);
         });
-        hosts = new SshHosts(host.settings(), clock);
+        hosts = SshHostsFixture.create(host.settings(), clock);
     }
 
     @AfterEach

@@ -10,6 +10,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import dev.quorate.host.WalWriter;
 import java.io.ByteArrayOutputStream;
@@ -41,7 +42,7 @@ final class WalReaderTest {
     @BeforeEach
     void a_host_and_our_way_to_it() throws IOException {
         host = new ScriptedHost(directory);
-        hosts = new SshHosts(host.settings(), new TestClock());
+        hosts = SshHostsFixture.create(host.settings(), new TestClock());
     }
 
     @AfterEach

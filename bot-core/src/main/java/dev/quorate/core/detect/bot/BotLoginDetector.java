@@ -26,11 +26,6 @@ public final class BotLoginDetector implements Detector {
     private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";
 
     @Override
-    public List<Code> codes() {
-        return List.of(LOGIN_REFUSED, LACKS_ROLE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.vitals().denial().map(denial -> toFinding(denial, member)).stream())

@@ -34,11 +34,6 @@ public final class BotNetworkDetector implements Detector {
             "Until this is fixed, I cannot check etcd there. The cluster itself may be healthy.";
 
     @Override
-    public List<Code> codes() {
-        return List.of(WRONG_SCHEME, CANNOT_RESOLVE, REACHES_NOTHING, CLIENT_PORT_BLOCKED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var silent = ObservedMember.all(seen).stream()
                 .filter(member -> !member.isAnswering() && !isUnreadyPod(member))

@@ -34,11 +34,6 @@ public final class ChangeLogDetector implements Detector {
     private static final Duration MAX_NEWS_AGE = Duration.ofDays(1);
 
     @Override
-    public List<Code> codes() {
-        return CODES;
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var log = seen.schedule().changeLog();
         if (!log.isOn() || !(seen.health() instanceof ClusterHealth.Clear)) {

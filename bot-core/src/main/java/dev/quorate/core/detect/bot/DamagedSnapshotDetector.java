@@ -19,11 +19,6 @@ public final class DamagedSnapshotDetector implements Detector {
     static final Code DAMAGED = new Code("snapshot-damaged", Layer.BOT, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(DAMAGED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return seen.catalog().all().stream()
                 .limit(1)

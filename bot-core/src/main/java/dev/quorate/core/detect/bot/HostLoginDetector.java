@@ -17,11 +17,6 @@ public final class HostLoginDetector implements Detector {
     static final Code HOST_NOT_CHECKED = new Code("host-not-checked", Layer.BOT, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(HOST_NOT_CHECKED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var found = new ArrayList<Finding>();
         for (var host : seen.hosts()) {

@@ -51,11 +51,6 @@ public final class KubernetesAccessDetector implements Detector {
     }
 
     @Override
-    public List<Code> codes() {
-        return List.of(API_FAILS, PORT_FORWARD_FAILS);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var hidden = findHiddenPods(seen);
         var found = new ArrayList<Finding>();

@@ -24,11 +24,6 @@ public final class OpenRunDetector implements Detector {
     static final Code LEFT_MASKED = new Code("left-masked", Layer.PROCESS, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(RUN_HALTED, RUN_UNDER_WAY, LEFT_MASKED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return seen.exam()
                 .underWay()

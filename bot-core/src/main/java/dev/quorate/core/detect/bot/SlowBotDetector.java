@@ -28,11 +28,6 @@ public final class SlowBotDetector implements Detector {
     /// A person would not notice less.
     private static final Duration MIN_REPORTED_STALL = Duration.ofSeconds(5);
 
-    @Override
-    public List<Code> codes() {
-        return List.of(TOO_SLOW, SLOW);
-    }
-
     /// Returns the warning of `quorate check` for a bot that has lost this much of the last minute, if it is worth
     /// one.
     public static Optional<Finding> detectCpuStall(Duration lost) {

@@ -32,11 +32,6 @@ public final class SnapshotFaultDetector implements Detector {
             List.of(SNAPSHOT_LATE, NOT_COPIED, NOT_TESTED, FOLDER_UNUSABLE, OTHER_CLUSTER, LOGIN_FAILS);
 
     @Override
-    public List<Code> codes() {
-        return CODES;
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
             return List.of();

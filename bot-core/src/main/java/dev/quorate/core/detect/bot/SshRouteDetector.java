@@ -28,11 +28,6 @@ public final class SshRouteDetector implements Detector {
     private record CutOffHost(Address host, Code code, String why, String instead) {}
 
     @Override
-    public List<Code> codes() {
-        return List.of(JUMP_HOST, TUNNEL_CLOSED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (KubernetesAccessDetector.isStatefulSet(seen)) {
             return List.of();

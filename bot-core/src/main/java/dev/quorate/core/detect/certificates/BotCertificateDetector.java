@@ -33,11 +33,6 @@ public final class BotCertificateDetector implements Detector {
     private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";
 
     @Override
-    public List<Code> codes() {
-        return List.of(UNUSABLE, EXPIRED, NOT_YET_VALID, REFUSED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var members = ObservedMember.all(seen).stream()
                 .filter(member -> member.view().endpoint().scheme().equals("https"))

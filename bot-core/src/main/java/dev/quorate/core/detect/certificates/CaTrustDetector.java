@@ -37,11 +37,6 @@ public final class CaTrustDetector implements Detector {
     private static final Code NOT_RELOADED = new Code("certificate-not-reloaded", Layer.PROCESS, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(WRONG_CA, CA_NOT_READ, NOT_RELOADED, ClientPortTrust.BOT_CA);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var table = TrustTable.of(seen);
         var wrongFiles = checkFiles(table);

@@ -37,11 +37,6 @@ public final class CertificateExpiryDetector implements Detector {
     static final Code EXPIRING = new Code("certificate-expiring", Layer.CLUSTER, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(EXPIRED, NOT_YET_VALID, EXPIRING);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var found = new ArrayList<Finding>();
         for (var member : ObservedMember.all(seen)) {

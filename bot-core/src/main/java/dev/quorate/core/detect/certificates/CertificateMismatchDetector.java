@@ -39,11 +39,6 @@ public final class CertificateMismatchDetector implements Detector {
             LogPattern.of("rejected connection.*tls: \\W{0,2}([\\w.:]{1,45})\\W{0,2} does not match any of");
 
     @Override
-    public List<Code> codes() {
-        return List.of(WRONG_NAMES, LACKS_USAGE, REFUSED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(CertificateMismatchDetector::detectOnMember)

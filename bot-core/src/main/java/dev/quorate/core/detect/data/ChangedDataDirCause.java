@@ -10,7 +10,6 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,11 +20,6 @@ public final class ChangedDataDirCause implements HostCause {
     private static final Pattern FORMER_WAL_PATH = Pattern.compile(StartLog.PATH_REGEX + "/member/wal");
 
     private static final Code CODE = new Code("data-dir-changed", Layer.PROCESS, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
 
     /// Only data that would otherwise count as gone is looked for. A member that never started has none.
     @Override

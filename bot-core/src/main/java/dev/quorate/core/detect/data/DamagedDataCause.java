@@ -79,11 +79,6 @@ public final class DamagedDataCause implements HostCause {
     private static final Code INCONSISTENT = new Code("data-inconsistent", Layer.DATA, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_WAL, INCONSISTENT);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return detectDamage(host).filter(_ -> host.isMember()).map(new DataLossCures(host)::addCures);
     }

@@ -19,12 +19,7 @@ import java.util.stream.Stream;
 
 /// Most keys were deleted. etcd is healthy, and only a person knows whether that was meant.
 public final class DeletedKeysDetector implements Detector {
-    static final Code DELETED = new Code("keys-deleted", Layer.CLUSTER, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(DELETED);
-    }
+    public static final Code DELETED = new Code("keys-deleted", Layer.CLUSTER, Severity.WARNING);
 
     @Override
     public List<Finding> in(ClusterState seen) {

@@ -34,11 +34,6 @@ public final class ForeignDataCause implements HostCause {
     private static final Code CLUSTER_ID_MISMATCH = new Code("cluster-id-mismatch", Layer.DATA, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(REMOVED_MEMBER_DATA, CLUSTER_ID_MISMATCH, DATA_FORKED);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return host.quorum().isPresent()
                 ? detectWithQuorum(host)

@@ -22,11 +22,6 @@ public final class MisplacedWalCause implements HostCause {
     private static final Code EMPTY_WAL_DIR = new Code("wal-not-in-wal-dir", Layer.PROCESS, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(OLD_WAL, EMPTY_WAL_DIR);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         if (!host.isMember() || !hasMisplacedWal(host)) {
             return Optional.empty();

@@ -50,11 +50,6 @@ public final class QuotaDetector implements Detector {
     private static final int MANY_REVISIONS_PER_KEY = 10;
 
     @Override
-    public List<Code> codes() {
-        return List.of(QUOTA_EXCEEDED, QUOTA_NEAR, UNCOMPACTED, FREE_PAGES);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.status().map(status -> new Database(member, status)).stream())

@@ -31,11 +31,6 @@ public final class QuotaForecastDetector implements Detector {
     private static final Duration WARNING_HORIZON = Duration.ofDays(3);
 
     @Override
-    public List<Code> codes() {
-        return List.of(QUOTA_SOON);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)
                 || !clear.alarms().isEmpty()) {

@@ -7,17 +7,11 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Optional;
 
 /// Somebody has restored a snapshot on the host, and the restored cluster has never served.
 public final class UnfinishedRestoreCause implements HostCause {
     private static final Code CODE = new Code("restore-not-finished", Layer.DATA, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -16,7 +16,6 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -39,11 +38,6 @@ public final class WipedDataCause implements HostCause {
 
     public static final Code DATA_WIPED = new Code("data-wiped", Layer.DATA, Severity.WARNING);
     public static final Code DATA_ROLLED_BACK = new Code("data-rolled-back", Layer.DATA, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(DATA_WIPED, DATA_ROLLED_BACK);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -1,14 +1,10 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
-import java.util.List;
 import java.util.Optional;
+
 /// Recognizes on one host why its etcd is down. `DownMemberDetector` asks them in order.
-
 public interface HostCause {
-
-    List<Code> codes();
 
     Optional<Finding> detect(ObservedHost host);
 }

@@ -47,11 +47,6 @@ public final class BadSettingsCause implements HostCause {
     private static final Code BAD_INITIAL_CLUSTER = new Code("wrong-initial-cluster", Layer.CLUSTER, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(GIVEN_TWICE, UNKNOWN_FLAG, BAD_VALUE, BAD_INITIAL_CLUSTER);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);

@@ -27,13 +27,8 @@ public final class BlockedPeerPortCause implements HostCause {
     private static final LogPattern REFUSAL_LINE = LogPattern.of("dial tcp .*connection refused");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.0\\.0\\.1|::1");
 
-    private static final Code CODE = new Code("peer-port-blocked", Layer.HOST, Severity.WARNING);
-    private static final Code ON_LOOPBACK = new Code("peer-port-on-loopback", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE, ON_LOOPBACK);
-    }
+    public static final Code CODE = new Code("peer-port-blocked", Layer.HOST, Severity.WARNING);
+    public static final Code ON_LOOPBACK = new Code("peer-port-on-loopback", Layer.HOST, Severity.WARNING);
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

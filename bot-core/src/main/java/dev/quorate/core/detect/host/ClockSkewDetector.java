@@ -23,11 +23,6 @@ public final class ClockSkewDetector implements Detector {
 
     private static final Code CODE = new Code("clock-skew", Layer.CLUSTER, Severity.WARNING);
 
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
     /// The bot's own clock has one vote on the right time, so that it decides between two hosts and no more.
     @Override
     public List<Finding> in(ClusterState seen) {

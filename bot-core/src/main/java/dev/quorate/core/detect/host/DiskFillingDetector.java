@@ -37,11 +37,6 @@ public final class DiskFillingDetector implements Detector {
     private static final Duration SHORT_HORIZON = Duration.ofHours(12);
 
     @Override
-    public List<Code> codes() {
-        return List.of(DISK_FILLING, LARGE_WAL);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(ObservedHost::isUp)

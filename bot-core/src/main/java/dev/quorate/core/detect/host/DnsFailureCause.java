@@ -35,12 +35,7 @@ public final class DnsFailureCause implements HostCause {
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
     private static final int MAX_NAMES = 9;
 
-    private static final Code UNRESOLVED = new Code("peer-name-unresolved", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(UNRESOLVED);
-    }
+    public static final Code UNRESOLVED = new Code("peer-name-unresolved", Layer.HOST, Severity.WARNING);
 
     /// The name of a host that is gone may be gone too. That explains nothing about a member that has started.
     @Override

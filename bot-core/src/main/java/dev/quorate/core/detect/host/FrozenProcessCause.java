@@ -9,17 +9,11 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Optional;
 /// etcd's process exists and gets no CPU time. It accepts connections and answers nothing.
 
 public final class FrozenProcessCause implements HostCause {
     private static final Code CODE = new Code("process-frozen", Layer.PROCESS, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

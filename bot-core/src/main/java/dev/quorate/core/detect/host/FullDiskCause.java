@@ -10,7 +10,6 @@ import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.settings.ShellWords;
 import java.util.List;
@@ -27,11 +26,6 @@ public final class FullDiskCause implements HostCause {
 
     /// A file is named if it takes up this fraction of the disk.
     private static final int LARGE_FILE_DIVISOR = 50;
-
-    @Override
-    public List<Code> codes() {
-        return List.of(StartFailures.DISK_FULL);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -18,7 +18,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /// kubelet does not start etcd's static pod: kubelet is down, or the manifest is missing or broken.
@@ -40,11 +39,6 @@ public final class KubeletCause implements HostCause {
 
     private static final Code KUBELET_DOWN = new Code("kubelet-down", Layer.HOST, Severity.WARNING);
     private static final Code MANIFEST_BROKEN = new Code("manifest-broken", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(KUBELET_DOWN, MANIFEST_BROKEN);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

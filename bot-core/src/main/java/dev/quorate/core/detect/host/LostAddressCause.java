@@ -28,11 +28,6 @@ public final class LostAddressCause implements HostCause {
     private static final Code ADDRESS_MISSING = new Code("address-missing", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(ADDRESS_MISSING);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         var addresses = routableAddresses(host).stream().limit(5).toList();
         var evidence = host.evidence("The host has " + String.join(", ", addresses) + " now.");

@@ -15,11 +15,6 @@ public final class LowDiskDetector implements Detector {
     public static final Code CODE = new Code("disk-almost-full", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(ObservedHost::isUp)

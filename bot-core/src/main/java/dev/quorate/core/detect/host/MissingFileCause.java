@@ -64,11 +64,6 @@ public final class MissingFileCause implements HostCause {
     private static final Code CANNOT_RUN_PROGRAM = new Code("cannot-run-program", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(FILE_UNREADABLE, FILE_MISSING, KEY_MISMATCH, CANNOT_RUN_PROGRAM);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return detectBadProgram(host)
                 .or(() -> detectBadFile(dropDataDirErrors(host)))

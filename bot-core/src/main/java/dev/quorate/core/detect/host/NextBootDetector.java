@@ -37,17 +37,6 @@ public final class NextBootDetector implements Detector {
     private static final Code BOOT_RACE = new Code("boot-race", Layer.PROCESS, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(
-                NOT_ENABLED,
-                DATA_IN_MEMORY,
-                BootMountCheck.MOUNTED_BY_HAND,
-                BootMountCheck.OTHER_DISK,
-                BootMountCheck.UNKNOWN,
-                BOOT_RACE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(host -> host.isMember() && host.isUp())

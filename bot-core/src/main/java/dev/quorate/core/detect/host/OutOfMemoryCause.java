@@ -27,11 +27,6 @@ public final class OutOfMemoryCause implements HostCause {
     private static final Code CODE = new Code("out-of-memory", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         var killed = host.lastStart().findEvidence(OOM_KILL_LINE);
         var starved = host.lastStart().findEvidence(ALLOC_FAILURE_LINE);

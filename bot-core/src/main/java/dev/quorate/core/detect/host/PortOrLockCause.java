@@ -29,11 +29,6 @@ public final class PortOrLockCause implements HostCause {
     private static final Code DATA_LOCKED = new Code("data-locked", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(PORT_TAKEN, DATA_LOCKED);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return detectTakenPort(host).or(() -> detectLockedData(host));
     }

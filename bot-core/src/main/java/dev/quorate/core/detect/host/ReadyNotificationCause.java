@@ -39,11 +39,6 @@ public final class ReadyNotificationCause implements HostCause {
     private static final Code STAYS_ACTIVATING = new Code("unit-stays-activating", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(READY_NOT_HEARD);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         var fates = findSystemdLines(host);
         // A later start that has ended without coming up has a cause of its own.
@@ -70,11 +65,6 @@ public final class ReadyNotificationCause implements HostCause {
 
     /// Finds the same fault while the member serves.
     public static final class WhileUpDetector implements Detector {
-        @Override
-        public List<Code> codes() {
-            return List.of(STAYS_ACTIVATING);
-        }
-
         @Override
         public List<Finding> in(ClusterState seen) {
             return ObservedHost.all(seen)

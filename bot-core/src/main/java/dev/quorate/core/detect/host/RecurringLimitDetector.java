@@ -49,11 +49,6 @@ public final class RecurringLimitDetector implements Detector {
     }
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(host -> host.isMember() && host.isUp())

@@ -9,7 +9,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.settings.ShellWords;
-import java.util.List;
 import java.util.Optional;
 
 /// etcd refuses its data directory, although the data in it may be whole.
@@ -20,11 +19,6 @@ public final class RefusedDataDirCause implements HostCause {
     static final LogPattern PROXY_DIR_LINE = LogPattern.of("[Bb]oth member and proxy directories exist");
     private static final Code BAD_DIRECTORY_MODE = new Code("data-directory-mode", Layer.HOST, Severity.WARNING);
     private static final Code MEMBER_AND_PROXY = new Code("member-and-proxy", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(BAD_DIRECTORY_MODE, MEMBER_AND_PROXY);
-    }
 
     /// Without a log, `member` is the leftover, and the host may be meant as a proxy.
     @Override

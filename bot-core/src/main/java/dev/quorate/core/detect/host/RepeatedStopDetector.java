@@ -22,11 +22,6 @@ public final class RepeatedStopDetector implements Detector {
 
     private static final Code CODE = new Code("stops-repeatedly", Layer.PROCESS, Severity.WARNING);
 
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
     /// A plan restarts members, and its thread says so.
     @Override
     public List<Finding> in(ClusterState seen) {

@@ -13,7 +13,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /// systemd ends etcd before it has loaded its data. Without a quorum a start never completes, however long systemd
@@ -23,11 +22,6 @@ public final class StartTimeoutCause implements HostCause {
     private static final LogPattern UNIT_RESULT_LINE = LogPattern.of("Failed with result '([\\w-]+)'");
     private static final LogPattern PEER_REFUSAL_LINE = LogPattern.of("tls: ", "x509: ", "cluster ID mismatch");
     private static final Code CODE = new Code("start-timeout", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -40,11 +40,6 @@ public final class StoppedUnitCause implements HostCause {
     private static final Code NOT_RESTARTED = new Code("not-restarted", Layer.PROCESS, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(STOPPED_BY_HAND, MASKED, START_LOCKED, START_LIMIT, NOT_RESTARTED);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return host.unit()
                 .filter(unit -> (unit.stopped() || (unit.crashLoops() && new LoggedFaultCheck(host).isFixed()))

@@ -24,11 +24,6 @@ public final class StrayEtcdCause implements HostCause {
     private static final Code OUTSIDE_UNIT = new Code("etcd-outside-unit", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(OUTSIDE_UNIT);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         var unit = host.unit().orElse(null);
         var pid = host.symptoms().strayPid().orElse(null);

@@ -11,18 +11,12 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Optional;
 
 /// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
 /// for the others passes no probe.
 public final class TerminatedPodCause implements HostCause {
     private static final Code CODE = new Code("pod-terminated", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -19,11 +19,6 @@ public final class UnmountedDiskCause implements HostCause {
     private static final Code CODE = new Code("disk-not-mounted", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return host.symptoms().absentMounts().stream()
                 .findFirst()

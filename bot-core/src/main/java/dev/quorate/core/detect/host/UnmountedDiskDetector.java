@@ -20,11 +20,6 @@ public final class UnmountedDiskDetector implements Detector {
     public static final Code MAJORITY_UNMOUNTED = new Code("majority-beside-disks", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
-    public List<Code> codes() {
-        return List.of(MEMBER_UNMOUNTED, MAJORITY_UNMOUNTED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return List.of();

@@ -30,11 +30,6 @@ public final class UnreachableHostDetector implements Detector {
     private static final Duration MAX_EVIDENCE_AGE = Duration.ofMinutes(1);
     public static final Code CODE = new Code("host-unreachable", Layer.HOST, Severity.WARNING);
 
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
     /// If nothing at all answers, the bot's own network is the likelier cause.
     @Override
     public List<Finding> in(ClusterState seen) {

@@ -32,11 +32,6 @@ public final class UnwritableDiskCause implements HostCause {
     private static final Code DISK_FAILING = new Code("disk-failing", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(READ_ONLY, DISK_FAILING);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedHost host) {
         return host.disks().stream()
                 .filter(HostExam.FileSystem::readOnly)

@@ -39,12 +39,7 @@ public final class WebProxyCause implements HostCause {
     /// A running etcd tries its peers every few seconds.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
-    private static final Code PEERS_BEHIND_PROXY = new Code("peers-behind-proxy", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(PEERS_BEHIND_PROXY);
-    }
+    public static final Code PEERS_BEHIND_PROXY = new Code("peers-behind-proxy", Layer.HOST, Severity.WARNING);
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

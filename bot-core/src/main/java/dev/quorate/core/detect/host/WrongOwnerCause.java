@@ -13,7 +13,6 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -26,11 +25,6 @@ public final class WrongOwnerCause implements HostCause {
     private static final int SHARED_WRITE_BITS = 022;
 
     private static final Code CODE = new Code("wrong-owner", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -10,7 +10,6 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /// The installed etcd refuses the data: it is older than the cluster, or an upgrade came too early.
@@ -31,11 +30,6 @@ public final class WrongVersionCause implements HostCause {
 
     private static final Code DOWNGRADED = new Code("data-from-newer-etcd", Layer.HOST, Severity.WARNING);
     private static final Code UPGRADED_TOO_EARLY = new Code("upgraded-too-early", Layer.HOST, Severity.WARNING);
-
-    @Override
-    public List<Code> codes() {
-        return List.of(DOWNGRADED, UPGRADED_TOO_EARLY);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {

@@ -40,11 +40,6 @@ public final class BacklogDetector implements Detector {
     private static final int LARGE_BACKLOG = 1000;
 
     @Override
-    public List<Code> codes() {
-        return List.of(DEFRAGMENTING, APPLY_LAG, FOLLOWER_LAG);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .map(member ->

@@ -36,11 +36,6 @@ public final class CpuStarvationDetector implements Detector {
     private static final int MIN_CPU_PERIODS = 50;
 
     @Override
-    public List<Code> codes() {
-        return List.of(STARVED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .filter(CpuStarvationDetector::isStarved)

@@ -29,11 +29,6 @@ public final class FarLeaderDetector implements Detector {
     private static final int MIN_GAIN = 4;
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return List.of();

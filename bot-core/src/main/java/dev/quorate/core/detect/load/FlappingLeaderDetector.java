@@ -20,11 +20,6 @@ public final class FlappingLeaderDetector implements Detector {
     private static final int MIN_SAMPLED_ELECTIONS = 2;
 
     @Override
-    public List<Code> codes() {
-        return List.of(LEADER_FLAPPING);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var members = ObservedMember.all(seen);
         var electionHistory = new ElectionHistory(seen);

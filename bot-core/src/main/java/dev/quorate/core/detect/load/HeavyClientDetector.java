@@ -52,11 +52,6 @@ public final class HeavyClientDetector implements Detector {
     private static final int MIN_LOGINS_A_SECOND = 2;
 
     @Override
-    public List<Code> codes() {
-        return List.of(HUGE_READS, SLOW_WATCHERS, LEASE_LEAK, WATCHER_LEAK, MANY_LOGINS);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var members = ObservedMember.all(seen);
         var found = new ArrayList<Finding>();

@@ -16,11 +16,6 @@ public final class MissingMetricsDetector implements Detector {
     static final Code METRICS_NOT_READ = new Code("metrics-not-read", Layer.LOAD, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(METRICS_NOT_READ);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var unread = ObservedMember.all(seen).stream()
                 .filter(member -> member.isAnswering()

@@ -24,11 +24,6 @@ public final class OpenFilesDetector implements Detector {
             .orFrom("etcd v3.4.23 etcdserver/metrics.go", "of (?:the )?file descriptors? (?:are|limit is) used");
 
     @Override
-    public List<Code> codes() {
-        return List.of(TOO_MANY_FILES);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> detectOnMember(member).stream())

@@ -52,11 +52,6 @@ public final class PacketDropDetector implements Detector {
     }
 
     @Override
-    public List<Code> codes() {
-        return List.of(PACKETS_DROPPED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var known = new HashSet<Address>();
         return ObservedMember.all(seen).stream()

@@ -37,11 +37,6 @@ public final class SlowDiskDetector implements Detector {
     private static final int OUTLIER_FACTOR = 16;
 
     @Override
-    public List<Code> codes() {
-        return List.of(SLOW);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .filter(SlowDiskDetector::hasSlowDisk)

@@ -46,11 +46,6 @@ public final class SlowNetworkDetector implements Detector {
     private static final Duration QUEUE_DRAIN_TIME = Duration.ofSeconds(2);
 
     @Override
-    public List<Code> codes() {
-        return List.of(SLOW);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         // A member that stalls answers its peers late too.
         var members = ObservedMember.all(seen).stream()

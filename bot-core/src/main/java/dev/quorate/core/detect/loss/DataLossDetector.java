@@ -36,11 +36,6 @@ public final class DataLossDetector implements Detector {
     private static final Duration RETURN_NOTE_TIME = Duration.ofDays(1);
 
     @Override
-    public List<Code> codes() {
-        return List.of(DATA_AHEAD, REVISION_WENT_BACK, DATA_BEFORE_RESTORE, WRITES_SET_ASIDE, DATA_RETURNED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var found = new ArrayList<Finding>();
         if (seen.health() instanceof ClusterHealth.Clear clear) {

@@ -26,11 +26,6 @@ public final class InconsistencyDetector implements Detector {
     static final Code CORRUPT_ALARM = new Code("corrupt-alarm", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
-    public List<Code> codes() {
-        return List.of(DATA_DIFFERS, CORRUPT_ALARM);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();

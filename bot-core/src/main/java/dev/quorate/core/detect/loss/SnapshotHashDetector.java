@@ -25,11 +25,6 @@ public final class SnapshotHashDetector implements Detector {
     public static final Code CODE = new Code("snapshot-members-differ", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)
                 || clear.voters().size() == 1) {

@@ -34,11 +34,6 @@ public final class SplitClusterDetector implements Detector {
     public static final Code SPLIT = new Code("split-cluster", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
-    public List<Code> codes() {
-        return List.of(LONE_MEMBER, SPLIT);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear) {
             return List.of();

@@ -36,11 +36,6 @@ public final class ClientUrlDetector implements Detector {
     private static final Code URL_UNCONFIRMED = new Code("client-url-unconfirmed", Layer.CLUSTER, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(URL_WRONG, URL_UNCONFIRMED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();

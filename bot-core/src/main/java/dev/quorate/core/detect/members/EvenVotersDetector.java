@@ -22,11 +22,6 @@ public final class EvenVotersDetector implements Detector {
     static final Code EVEN_VOTERS = new Code("even-voters", Layer.CLUSTER, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(EVEN_VOTERS);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)
                 || clear.voters().size() % 2 != 0

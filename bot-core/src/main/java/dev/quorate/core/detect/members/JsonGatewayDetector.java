@@ -22,11 +22,6 @@ public final class JsonGatewayDetector implements Detector {
     private static final Code GATEWAY_OFF = new Code("gateway-off", Layer.CLUSTER, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(GATEWAY_OFF);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var off = ObservedMember.all(seen).stream()
                 .filter(ObservedMember::isAnswering)

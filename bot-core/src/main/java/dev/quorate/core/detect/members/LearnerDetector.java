@@ -27,11 +27,6 @@ public final class LearnerDetector implements Detector {
     static final Code NOT_IN_SYNC = new Code("learner-not-in-sync", Layer.CLUSTER, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(NOT_PROMOTED, NOT_IN_SYNC);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return seen.health() instanceof ClusterHealth.Clear clear
                 ? clear.learners().stream()

@@ -32,11 +32,6 @@ public final class LeftoverMemberDetector implements Detector {
     static final Code LEFTOVER = new Code("member-left-over", Layer.CLUSTER, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(LEFTOVER);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();

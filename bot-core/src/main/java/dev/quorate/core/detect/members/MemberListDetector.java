@@ -34,11 +34,6 @@ public final class MemberListDetector implements Detector {
             new Cure.Command("Then let me compare again.", BotCommand.DIAGNOSE, Cure.Turn.AFTERWARDS);
 
     @Override
-    public List<Code> codes() {
-        return List.of(ENDPOINTS_DISAGREE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ListDifference.in(seen).map(MemberListDetector::toFinding).stream()
                 .toList();

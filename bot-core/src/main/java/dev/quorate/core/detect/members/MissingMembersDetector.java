@@ -24,11 +24,6 @@ public final class MissingMembersDetector implements Detector {
     public static final Code FEW_MEMBERS = new Code("few-members", Layer.CLUSTER, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(FEW_MEMBERS);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();

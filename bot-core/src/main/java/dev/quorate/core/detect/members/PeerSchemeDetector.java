@@ -45,11 +45,6 @@ public final class PeerSchemeDetector implements Detector {
     }
 
     @Override
-    public List<Code> codes() {
-        return List.of(SCHEME_DIFFERS);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var misaddressed = new PeerUrlDetector().in(seen);
         var all = ObservedMember.all(seen).stream()

@@ -23,11 +23,6 @@ public final class PeerUrlDetector implements Detector {
     static final Code ADDRESS_CHANGED = new Code("address-changed", Layer.CLUSTER, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(PEER_URL_WRONG, ADDRESS_CHANGED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear ->

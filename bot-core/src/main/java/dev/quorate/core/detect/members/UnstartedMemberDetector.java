@@ -30,11 +30,6 @@ public final class UnstartedMemberDetector implements Detector {
     static final Code COSTS_QUORUM = new Code("add-cost-the-quorum", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
-    public List<Code> codes() {
-        return List.of(UNSTARTED, COSTS_QUORUM);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear ->

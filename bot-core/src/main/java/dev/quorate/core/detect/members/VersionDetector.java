@@ -34,11 +34,6 @@ public final class VersionDetector implements Detector {
             .atLeast(ParsedLine.Level.PANIC);
 
     @Override
-    public List<Code> codes() {
-        return List.of(KNOWN_BUG, MIXED_VERSIONS);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var running = new TreeMap<Version, List<Address>>();
         seen.answered()

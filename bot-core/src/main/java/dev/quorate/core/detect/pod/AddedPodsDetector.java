@@ -20,11 +20,6 @@ public final class AddedPodsDetector implements Detector {
     public static final Code CODE = new Code("pods-not-members", Layer.CLUSTER, Severity.CRITICAL);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedPod.all(seen).findFirst().flatMap(AddedPodsDetector::detect).stream()
                 .toList();

@@ -3,7 +3,6 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.detect.data.WipedDataCause;
-import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -21,11 +20,6 @@ public final class DownPodDetector implements Detector {
             new HangingScriptCause(),
             new KilledPodCause(),
             new RolloutCause());
-
-    @Override
-    public List<Code> codes() {
-        return CAUSES.stream().flatMap(cause -> cause.codes().stream()).toList();
-    }
 
     @Override
     public List<Finding> in(ClusterState seen) {

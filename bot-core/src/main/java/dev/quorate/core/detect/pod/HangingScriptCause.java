@@ -19,11 +19,6 @@ final class HangingScriptCause implements PodCause {
     private static final Code CODE = new Code("pod-start-script-hangs", Layer.UNKNOWN, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedPod pod) {
         var host = pod.host();
         var isRefusing = host.endpoints().anyMatch(view -> view.isSilent(EndpointView.Silence.REFUSED));

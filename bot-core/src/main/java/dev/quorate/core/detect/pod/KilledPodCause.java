@@ -6,7 +6,6 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -17,11 +16,6 @@ import java.util.regex.Pattern;
 final class KilledPodCause implements PodCause {
     private static final Code OUT_OF_MEMORY = new Code("pod-oom-killed", Layer.HOST, Severity.WARNING);
     private static final Pattern QUANTITY = Pattern.compile("(\\d{1,12})([kMGT]|[KMGT]i)?");
-
-    @Override
-    public List<Code> codes() {
-        return List.of(OUT_OF_MEMORY, ProbeKill.OWN_FAULT, ProbeKill.CONSEQUENCE);
-    }
 
     @Override
     public Optional<Finding> detect(ObservedPod pod) {

@@ -14,11 +14,6 @@ final class LostNodeCause implements PodCause {
     private static final Code CODE = new Code("pod-node-lost", Layer.HOST, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(CODE);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedPod pod) {
         return pod.node()
                 .filter(_ -> pod.isNodeLost())

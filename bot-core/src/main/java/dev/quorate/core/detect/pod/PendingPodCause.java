@@ -27,11 +27,6 @@ final class PendingPodCause implements PodCause {
     private static final String DATA_UNHARMED = "Its data is not the problem, and a new member would not help.";
 
     @Override
-    public List<Code> codes() {
-        return List.of(MISSING, CLAIM_UNBOUND, UNSCHEDULABLE, VOLUME_UNATTACHED, IMAGE, CANNOT_START);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedPod pod) {
         var status = pod.facts().status().orElse(null);
         if (status == null) {

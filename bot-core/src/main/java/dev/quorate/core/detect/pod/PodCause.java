@@ -1,13 +1,10 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
-import java.util.List;
 import java.util.Optional;
 
 /// Recognizes why etcd is down in a pod. [DownPodDetector] asks them in order.
 interface PodCause {
-    List<Code> codes();
 
     Optional<Finding> detect(ObservedPod pod);
 }

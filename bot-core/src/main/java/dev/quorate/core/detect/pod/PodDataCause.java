@@ -36,11 +36,6 @@ final class PodDataCause implements PodCause {
             .orFrom("etcd v3.4.23 etcdmain/etcd.go", "proxy/\\.touch: not a directory");
 
     @Override
-    public List<Code> codes() {
-        return List.of(REPAIR_UNFINISHED, EmptyStartCause.VOTES_EMPTY);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedPod pod) {
         if (pod.isHalfReplaced()) {
             return Optional.of(detectUnfinished(pod));

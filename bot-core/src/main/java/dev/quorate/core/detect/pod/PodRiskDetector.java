@@ -25,11 +25,6 @@ public final class PodRiskDetector implements Detector {
     private static final int REPEATED_KILLS = 3;
 
     @Override
-    public List<Code> codes() {
-        return List.of(NOT_DURABLE, SCRIPTS_DELETE_DATA, HOOK_REMOVES, HOOK_UNKNOWN, NONE_READY);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         var pods = ObservedPod.all(seen).toList();
         var ofPods = pods.stream()

@@ -30,11 +30,6 @@ final class RolloutCause implements PodCause {
     private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
 
     @Override
-    public List<Code> codes() {
-        return List.of(STUCK, STARTING);
-    }
-
-    @Override
     public Optional<Finding> detect(ObservedPod pod) {
         if (awaitsOtherPods(pod)) {
             return Optional.of(pod.toFinding(STARTING, "etcd runs in " + pod.name() + ", and waits for a quorum."));

@@ -28,11 +28,6 @@ public final class RepairLeftoverDetector implements Detector {
     private static final Code SECOND_MANIFEST = new Code("second-manifest", Layer.CLUSTER, Severity.WARNING);
 
     @Override
-    public List<Code> codes() {
-        return List.of(FORCE_FLAG_LEFT, FILES_LEFT, SECOND_MANIFEST);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .flatMap(host -> host.unit().stream()

@@ -37,19 +37,6 @@ public final class RestartRiskDetector implements Detector {
             new Code("other-version-installed", Layer.PROCESS, Severity.NOTE);
 
     @Override
-    public List<Code> codes() {
-        return List.of(
-                LACKS_FILE,
-                BAD_SETTING,
-                UNFIT_VERSION,
-                LACKS_DATA,
-                SMALL_QUOTA,
-                UNUSABLE_CERTIFICATE,
-                UNIT_NOT_RELOADED,
-                OTHER_VERSION_INSTALLED);
-    }
-
-    @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(ObservedHost::isMember)

@@ -22,11 +22,11 @@ import net.dv8tion.jda.api.utils.data.DataArray;
 import net.dv8tion.jda.api.utils.data.DataObject;
 
 /// The grammar as slash commands, with an option for each argument. Discord allows 25 names on a level, and both
-/// levels of `/quorate` are full of released ones. So its lists are fixed, and every other command is a slash command
+/// levels of `/quorate` are full. So its lists are fixed, and every other command is a slash command
 /// of its own, such as `/quorate-add-members`. No command's path depends on which others there are.
 ///
 /// An app may have a global command beside a guild's command of the same name, and Discord lists the subcommands of
-/// both. So a global `/quorate` holds the released names that the guild's has no room for.
+/// both. So a global `/quorate` holds the subcommands that the guild's has no room for.
 final class SlashCommandTree {
     static final String ROOT_NAME = "quorate";
 

@@ -7,8 +7,8 @@ import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
 import dev.quorate.core.delivery.chat.ChatClient.Post;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +52,7 @@ final class ClientFaultsTest {
         rest = new DiscordRest(
                 discord.apiUrl(),
                 new DiscordToken(FakeDiscord.TOKEN),
-                Network.withJavaDefaults(),
+                DirectNetwork.INSTANCE,
                 new CircuitBreaker(clock),
                 clock);
         chatClient = new DiscordClient(rest, new InteractionTokens(clock));

@@ -14,9 +14,9 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ final class DiscordClientTest {
         return new DiscordRest(
                 discord.apiUrl(),
                 new DiscordToken(FakeDiscord.TOKEN),
-                Network.withJavaDefaults(),
+                DirectNetwork.INSTANCE,
                 new CircuitBreaker(clock),
                 clock);
     }

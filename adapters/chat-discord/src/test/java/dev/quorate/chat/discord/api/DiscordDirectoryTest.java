@@ -15,12 +15,12 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -46,11 +46,7 @@ final class DiscordDirectoryTest {
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private DiscordRest rest = new DiscordRest(
-            "http://127.0.0.1:1/",
-            new DiscordToken("unset"),
-            Network.withJavaDefaults(),
-            new CircuitBreaker(clock),
-            clock);
+            "http://127.0.0.1:1/", new DiscordToken("unset"), DirectNetwork.INSTANCE, new CircuitBreaker(clock), clock);
 
     @BeforeEach
     void start() {
@@ -58,7 +54,7 @@ final class DiscordDirectoryTest {
         rest = new DiscordRest(
                 "http://127.0.0.1:" + server.port() + "/",
                 new DiscordToken("t"),
-                Network.withJavaDefaults(),
+                DirectNetwork.INSTANCE,
                 new CircuitBreaker(clock),
                 clock);
         asItShouldBe();
@@ -230,7 +226,7 @@ final class DiscordDirectoryTest {
                 var api = new DiscordRest(
                         discord.apiUrl(),
                         new DiscordToken(FakeDiscord.TOKEN),
-                        Network.withJavaDefaults(),
+                        DirectNetwork.INSTANCE,
                         new CircuitBreaker(clock),
                         clock)) {
             discord.channel(ROOM);

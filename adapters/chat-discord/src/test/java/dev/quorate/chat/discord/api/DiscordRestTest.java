@@ -14,8 +14,8 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +35,7 @@ final class DiscordRestTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final CircuitBreaker breaker = new CircuitBreaker(clock);
     private DiscordRest rest = new DiscordRest(
-            "http://127.0.0.1:1/api/v10/", new DiscordToken(SECRET), Network.withJavaDefaults(), breaker, clock);
+            "http://127.0.0.1:1/api/v10/", new DiscordToken(SECRET), DirectNetwork.INSTANCE, breaker, clock);
 
     @BeforeEach
     void start() {
@@ -43,7 +43,7 @@ final class DiscordRestTest {
         rest = new DiscordRest(
                 "http://127.0.0.1:" + server.port() + "/api/v10/",
                 new DiscordToken(SECRET),
-                Network.withJavaDefaults(),
+                DirectNetwork.INSTANCE,
                 breaker,
                 clock);
     }

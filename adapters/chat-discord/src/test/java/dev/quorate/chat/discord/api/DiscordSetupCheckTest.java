@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +98,7 @@ final class DiscordSetupCheckTest {
         var url = discord.apiUrl();
         discord.close();
         assertThat(DiscordSetupCheck.run(
-                        url, Network.withJavaDefaults(), new DiscordToken("t"), Set.of(), List.of(), Map.of(), clock))
+                        url, DirectNetwork.INSTANCE, new DiscordToken("t"), Set.of(), List.of(), Map.of(), clock))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.what()).contains(url));
     }
@@ -148,7 +148,7 @@ final class DiscordSetupCheckTest {
     private List<String> of(String token, Set<String> guilds, String... rooms) {
         return DiscordSetupCheck.run(
                         discord.apiUrl(),
-                        Network.withJavaDefaults(),
+                        DirectNetwork.INSTANCE,
                         new DiscordToken(token),
                         guilds,
                         List.of(rooms),

@@ -13,7 +13,6 @@ import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -22,6 +21,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.DirectNetwork;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,10 +69,10 @@ final class Listener implements MessageHandler, MessageIndex, ButtonForms, Optio
 
     DiscordGateway gateway(FakeDiscord discord, Clock clock, DiscordToken token) {
         var breaker = new CircuitBreaker(clock);
-        var calls = new DiscordRest(discord.apiUrl(), token, Network.withJavaDefaults(), breaker, clock);
+        var calls = new DiscordRest(discord.apiUrl(), token, DirectNetwork.INSTANCE, breaker, clock);
         rest = Optional.of(calls);
         var address = new DiscordGateway.Address(
-                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.withJavaDefaults());
+                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, DirectNetwork.INSTANCE);
         return new DiscordListener(
                         Set.of(FakeDiscord.GUILD),
                         grammar().listCommandForms(),

@@ -7,8 +7,8 @@ import dev.quorate.chat.discord.api.DiscordRest;
 import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import java.util.Optional;
 import java.util.Queue;
@@ -44,9 +44,9 @@ final class SessionEventsTest {
         var token = new DiscordToken(FakeDiscord.TOKEN);
         var breaker = new CircuitBreaker(clock);
         discord = FakeDiscord.start(clock);
-        rest = new DiscordRest(discord.apiUrl(), token, Network.withJavaDefaults(), breaker, clock);
+        rest = new DiscordRest(discord.apiUrl(), token, DirectNetwork.INSTANCE, breaker, clock);
         var address = new DiscordGateway.Address(
-                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.withJavaDefaults());
+                discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, DirectNetwork.INSTANCE);
         gateway = new DiscordGateway(address, rest, breaker, this::receive, clock);
         gateway.start();
         Await.until("readiness", () -> gateway.connectionState() instanceof ConnectionState.Ready);

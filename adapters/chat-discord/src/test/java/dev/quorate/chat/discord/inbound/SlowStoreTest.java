@@ -9,9 +9,9 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import java.util.List;
@@ -49,7 +49,7 @@ final class SlowStoreTest {
                 Optional.of(discord.gatewayUrl()),
                 new DiscordToken(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD),
-                Network.withJavaDefaults());
+                DirectNetwork.INSTANCE);
         var commands = new DiscordChat.SlashCommands(Listener.grammar().listCommandForms(), new Listener());
         var dependencies = new RemoteChat.Dependencies(
                 new MemoryAuditRecord().toStore(),

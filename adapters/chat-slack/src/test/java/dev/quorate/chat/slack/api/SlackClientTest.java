@@ -19,8 +19,8 @@ import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class SlackClientTest {
     private final WireMockServer server =
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private SlackClient api =
-            new SlackClient("http://127.0.0.1:1/api/", new SlackToken("unset"), Network.withJavaDefaults(), clock);
+            new SlackClient("http://127.0.0.1:1/api/", new SlackToken("unset"), DirectNetwork.INSTANCE, clock);
 
     @BeforeEach
     void start() {
@@ -54,7 +54,7 @@ final class SlackClientTest {
         api = new SlackClient(
                 "http://127.0.0.1:" + server.port() + "/api/",
                 new SlackToken("the-token"),
-                Network.withJavaDefaults(),
+                DirectNetwork.INSTANCE,
                 clock);
     }
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class SlackDirectoryTest {
     @BeforeEach
     void start() throws InterruptedException {
         slack = FakeSlack.start(clock);
-        api = new SlackClient(slack.apiUrl(), TOKEN, Network.withJavaDefaults(), clock);
+        api = new SlackClient(slack.apiUrl(), TOKEN, DirectNetwork.INSTANCE, clock);
         slack.person(ALICE);
         slack.channel(ROOM, ALICE);
         directory = fresh();

@@ -3,8 +3,8 @@ package dev.quorate.chat.slack.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -107,7 +107,7 @@ final class SlackSetupCheckTest {
     private List<String> examined(List<String> rooms) {
         return SlackSetupCheck.run(
                         slack.apiUrl(),
-                        Network.withJavaDefaults(),
+                        DirectNetwork.INSTANCE,
                         new SlackToken(FakeSlack.BOT_TOKEN),
                         Optional.empty(),
                         rooms,

@@ -9,8 +9,8 @@ import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.DirectNetwork;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ final class BlockWriterTest {
         var clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
         try (var slack = FakeSlack.start(clock);
                 var api = new SlackClient(
-                        slack.apiUrl(), new SlackToken(FakeSlack.BOT_TOKEN), Network.withJavaDefaults(), clock)) {
+                        slack.apiUrl(), new SlackToken(FakeSlack.BOT_TOKEN), DirectNetwork.INSTANCE, clock)) {
             slack.channel(ROOM);
             var first = new SlackMessage("first", List.of());
             var posted = api.post(new ChatClient.Post<>(ROOM, Optional.empty(), false, first, MessageKey.of(1)));

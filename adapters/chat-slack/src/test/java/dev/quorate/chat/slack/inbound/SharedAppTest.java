@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class SharedAppTest {
         var inbound = listener.inbound(slack, clock);
         var api = new InboundApi(inbound.slack(), FakeSlack.BOT_TOKEN, Optional.of(FakeSlack.APP_TOKEN));
         transport = new SocketTransport(
-                Network.withJavaDefaults(), api, inbound.bridgeFactory(api), clock, Duration.ofMillis(20));
+                DirectNetwork.INSTANCE, api, inbound.bridgeFactory(api), clock, Duration.ofMillis(20));
     }
 
     @AfterEach

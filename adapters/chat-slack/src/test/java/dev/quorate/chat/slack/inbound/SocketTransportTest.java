@@ -15,11 +15,11 @@ import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.WallClock;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -54,8 +54,8 @@ final class SocketTransportTest {
         listener = new Listener();
         alice = slack.person("U024BE7LH");
         slack.channel(ROOM, alice.id());
-        transport = listener.inbound(slack, new WallClock())
-                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
+        transport =
+                listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, DirectNetwork.INSTANCE);
         transport.start();
         awaitReady();
     }
@@ -335,8 +335,8 @@ final class SocketTransportTest {
         slack.faults().only(method);
         slack.faults().answerOddly("<html>Blocked</html>", "", "{\"ok\":true}");
 
-        transport = listener.inbound(slack, new WallClock())
-                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
+        transport =
+                listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, DirectNetwork.INSTANCE);
         transport.start();
         awaitReady();
     }
@@ -345,7 +345,7 @@ final class SocketTransportTest {
     void a_socket_whose_handshake_is_not_answered_is_hung_up() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var session = new SocketSession(
-                    Network.withJavaDefaults(), "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
+                    DirectNetwork.INSTANCE, "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
             assertThat(session.connectAndAwaitHello(Duration.ofMillis(500))).isFalse();
 
             session.drainAndClose(Duration.ZERO);
@@ -362,7 +362,7 @@ final class SocketTransportTest {
         transport.close();
         var introduced = new CountDownLatch(1);
         transport = new SocketTransport(
-                Network.withJavaDefaults(),
+                DirectNetwork.INSTANCE,
                 greeting(),
                 _ -> {
                     introduced.countDown();
@@ -384,8 +384,8 @@ final class SocketTransportTest {
         transport.close();
         Await.until("no socket", () -> slack.openSockets() == 0);
         slack.faults().mute(true);
-        transport = listener.inbound(slack, new WallClock())
-                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
+        transport =
+                listener.inbound(slack, new WallClock()).socketTransport(FakeSlack.APP_TOKEN, DirectNetwork.INSTANCE);
         transport.start();
         Await.until("a socket", () -> slack.openSockets() == 1);
 
@@ -408,7 +408,7 @@ final class SocketTransportTest {
     void what_an_administrator_sets_right_needs_no_new_start() {
         transport.close();
         transport = listener.inbound(slack, new SettableClock(new WallClock().now()))
-                .socketTransport(FakeSlack.APP_TOKEN, Network.withJavaDefaults());
+                .socketTransport(FakeSlack.APP_TOKEN, DirectNetwork.INSTANCE);
         transport.start();
         awaitReady();
         slack.faults().revoke(FakeSlack.APP_TOKEN);
@@ -470,7 +470,7 @@ final class SocketTransportTest {
         var mayGoOn = new CountDownLatch(1);
         listener.effort(() -> Await.latch("the end of the ping", mayGoOn));
         var address = ((Result.Done<String>) greeting().fetchSocketUrl()).value();
-        var session = new SocketSession(Network.withJavaDefaults(), address, intake(), 1, _ -> false);
+        var session = new SocketSession(DirectNetwork.INSTANCE, address, intake(), 1, _ -> false);
         try {
             assertThat(session.connectAndAwaitHello(Await.DEADLINE)).isTrue();
             Await.until("a socket", () -> slack.openSockets() == 1);
