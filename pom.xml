@@ -38,11 +38,14 @@
     <!-- One fixed time inside every jar: the same sources give the same bytes. Moved by hand with each release. -->
     <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- A module with @Copyable records sets this to `full`. The others are spared the rounds of the processor. -->
+    <recordbuilder.proc>none</recordbuilder.proc>
+
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- A method may return List.of() early, because no caller changes a list that it is given. In a comment, code
          font also marks commands and keys, which may resemble a parameter. -->
-    <lint.common>-Xplugin:ErrorProne -Xep:MixedMutabilityReturnType:OFF -Xep:InvalidParam:OFF</lint.common>
+    <lint.common>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MixedMutabilityReturnType:OFF -Xep:InvalidParam:OFF</lint.common>
     <!-- One argument on one line: javac hands the whole of it to the plug-in. -->
     <lint.main>${lint.common} -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</lint.main>
     <!-- Tests pass null on purpose and are named in sentences_with_underscores. -->
@@ -248,6 +251,12 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>1.0.1</version>
+      </dependency>
+      <dependency>
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>53</version>
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
@@ -594,7 +603,25 @@
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
             </compilerArgs>
+            <proc>none</proc>
+            <annotationProcessorPaths>
+              <path>
+                <groupId>io.soabase.record-builder</groupId>
+                <artifactId>record-builder-processor</artifactId>
+                <version>53</version>
+              </path>
+            </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <proc>${recordbuilder.proc}</proc>
+                <!-- The default, but unless it is stated, javac warns when it finds a source by itself while a processor runs. -->
+                <implicit>class</implicit>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
 
         <plugin>
@@ -771,7 +798,7 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
+                <annotationProcessorPaths combine.children="append">
                   <path>
                     <groupId>com.google.errorprone</groupId>
                     <artifactId>error_prone_core</artifactId>
@@ -973,6 +1000,10 @@
               <targetClasses>
                 <param>${pit.classes}</param>
               </targetClasses>
+              <!-- RecordBuilder writes these. -->
+              <excludedClasses>
+                <param>dev.quorate.core.cluster.*Builder*</param>
+              </excludedClasses>
               <targetTests>
                 <param>${pit.specs}</param>
               </targetTests>

@@ -17,6 +17,7 @@
     <!-- This module is built first and alone, so its tests can use two JVMs. -->
     <test.forks>2</test.forks>
     <test.compilers>${test.simulationCompilers}</test.compilers>
+    <recordbuilder.proc>full</recordbuilder.proc>
   </properties>
 
   <dependencies>
@@ -35,6 +36,10 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

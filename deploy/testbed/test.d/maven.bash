@@ -11,6 +11,9 @@ only_changes=(-Dmaven.compiler.useIncrementalCompilation=false -Denforcer.skip)
 # Its time is that of the start of the last build with tests.
 built=deploy/target/built-with-tests
 
+# Where, below a module's target, RecordBuilder writes the builders of the @Copyable records.
+generated=generated-sources/annotations
+
 stamped_build() { # ARGUMENTS of Maven
   touch "$logs/building"
   maven -T 2 -DskipTests "$@" | build_progress && cp -p "$logs/building" "$built"
@@ -30,12 +33,26 @@ remove_stale_classes() {
     [[ $folder == */classes ]] || sources=${folder%/target/*}/src/test/java
     while read -r class; do
       class=${class%.class}
-      [[ -e $sources/$class.java && ! $sources/$class.java -nt $folder/$class.class ]] || echo "$class"
+      [[ -e $sources/$class.java && ! $sources/$class.java -nt $folder/$class.class ]] \
+        || [[ -e $folder/../$generated/$class.java ]] || echo "$class"
     done < <(find "$folder" -name '*.class' ! -name '*$*' -printf '%P\n')
   done >"$logs/changed"
   [[ -s $logs/changed ]] || return 0
   LC_ALL=C grep -rlFf "$logs/changed" --include='*.class' "${folders[@]}" | sed 's/\$.*//; s/\.class$//' | sort -u \
     | while read -r class; do printf '%s\0' "$class.class" "$class"\$*.class; done | xargs -0 rm -f
+  remove_stale_builders
+}
+
+# A builder is generated only while its record is compiled. So if one of the two has lost its class, both go.
+remove_stale_builders() {
+  local builder module class record
+  while read -r builder; do
+    module=${builder%%/target/*} class=${builder#*/"$generated"/} class=${class%.java}
+    record=$(grep -lswF "${class##*/}.With" "$module/src/main/java/${class%/*}"/*.java) || true
+    record=${record#*/src/main/java/} record=${record%.java}
+    [[ -e $module/target/classes/$class.class && -e $module/target/classes/$record.class ]] \
+      || rm -f "$builder" "$module"/target/classes/{"$class","$record"}{,\$*}.class
+  done < <(find . -path "*/target/$generated/*.java" -print -o \( -name src -o -name .git -o -name '*classes' \) -prune)
 }
 
 sources_of() { # [PACKAGE.]CLASS[#METHOD]

@@ -110,6 +110,7 @@ final class DoorsTest {
                         "javax.net.ssl..",
                         "javax.security.auth.x500..",
                         "com.fasterxml.jackson..",
+                        "io.soabase.recordbuilder.core..",
                         "org.slf4j..",
                         "org.jspecify..")
                 .check(CompiledClasses.core());
