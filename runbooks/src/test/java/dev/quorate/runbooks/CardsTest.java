@@ -128,7 +128,7 @@ class CardsTest {
                 new RecoverCluster(),
                 recover,
                 new SceneFactory(Flavor.ETCD2, "http", "2.3.8").loneSurvivor(3));
-        var snapshot = new Snapshot(
+        var snapshot = Snapshot.of(
                 Scene.AT.minus(Duration.ofMinutes(90)),
                 "prod-eu/prod-eu-20261122T004140Z.db",
                 20_512,
@@ -169,7 +169,7 @@ class CardsTest {
                     cluster.giveToRoot(2);
                 },
                 "fix owner on 10.0.1.2");
-        var astray = new Member(Scene.id(2), "node2", List.of(Scene.client(2)), List.of(Scene.client(2)), false);
+        var astray = Member.of(Scene.id(2), "node2", List.of(Scene.client(2)), List.of(Scene.client(2)), false);
         planned(
                 "a wrong peer URL",
                 new FixPeerUrl(),

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataRiskRemarksTest {
     private static final long MIB = 1L << 20;
     private static final Snapshot OLD_SNAPSHOT =
-            new Snapshot(Scene.AT.minusSeconds(600), "/snapshots/old.db", 20_512, "ab".repeat(32), 40);
+            Snapshot.of(Scene.AT.minusSeconds(600), "/snapshots/old.db", 20_512, "ab".repeat(32), 40);
 
     private static List<String> risksOf(Plan plan) {
         return plan.remarks().wordsOfKind(Remark.Kind.DATA_RISK).toList();

@@ -26,15 +26,17 @@ public final class RestoredKeys {
                 false,
                 List.of(),
                 new DeletedKeys.Copy("prod-eu/keys/1.keys", "5e".repeat(32), 25, bytes),
-                new DeletedKeys.LeftOut(2, 70, 1, 0),
-                Optional.of(objects));
+                new DeletedKeys.LeftOut(2, 70, 1, 0, List.of()),
+                Optional.of(objects),
+                Optional.empty(),
+                Optional.empty());
         var slots = Map.<String, Ask.Argument>of(
                 "PREFIX", new Ask.ForName(pattern.word()), "WHEN", new Ask.ForName("02:02"));
         var seen = scene.state();
         return new RestoreKeys()
                 .plan(
                         new Ask("restore-keys", Scene.NAME, slots, Optional.of("it was the wrong cluster"), "alice"),
-                        seen.with(seen.exam().withDeletedKeys(keys)));
+                        seen.withExam(seen.exam().withDeletedKeys(Optional.of(keys))));
     }
 
     /// Returns the plan that undoes some changes of a prefix.
@@ -47,7 +49,7 @@ public final class RestoredKeys {
                 false,
                 List.of(),
                 new DeletedKeys.Copy("prod-eu/keys/1.keys", "5e".repeat(32), count, 1000),
-                new DeletedKeys.LeftOut(0, 0, 0, 0),
+                new DeletedKeys.LeftOut(0, 0, 0, 0, List.of()),
                 Optional.empty(),
                 Optional.of(Scene.AT.minusSeconds(1800)),
                 Optional.of(reverted));
@@ -57,6 +59,6 @@ public final class RestoredKeys {
         return new RevertKeys()
                 .plan(
                         new Ask("revert-keys", Scene.NAME, slots, Optional.of("a script ran twice"), "alice"),
-                        seen.with(seen.exam().withDeletedKeys(keys)));
+                        seen.withExam(seen.exam().withDeletedKeys(Optional.of(keys))));
     }
 }

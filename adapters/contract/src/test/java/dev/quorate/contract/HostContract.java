@@ -357,7 +357,7 @@ public abstract class HostContract {
     }
 
     private HostFocus focus() {
-        return new HostFocus(host(), unit(), dataDirectory());
+        return new HostFocus(host(), unit(), dataDirectory(), "");
     }
 
     protected final CallOutcome act(Action.OnHost action) {

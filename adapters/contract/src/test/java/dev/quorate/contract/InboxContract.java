@@ -103,7 +103,8 @@ public abstract class InboxContract {
                         new People.Account(
                                 "slack",
                                 "U024BE7LH",
-                                Optional.of("root").filter(_ -> addressing == Addressing.ADDRESSED)),
+                                Optional.of("root").filter(_ -> addressing == Addressing.ADDRESSED),
+                                Optional.empty()),
                         new Place("slack:C024BE91L", "in:1712345678.000100:U024BE7LH"),
                         "approve 7f3a because \"it's\" d\u00fcster \ud83d\ude80\n and 'more'",
                         addressing,
@@ -120,7 +121,7 @@ public abstract class InboxContract {
     void the_same_id_in_another_chat_is_another_delivery() {
         var inbox = inbox();
         var there = new IncomingMessage(
-                new People.Account("discord", "80351110224678912"),
+                People.Account.ofId("discord", "80351110224678912"),
                 new Place("discord:1098765432109876543", "7"),
                 "status",
                 Addressing.ADDRESSED,
@@ -164,7 +165,7 @@ public abstract class InboxContract {
 
     private static IncomingMessage delivery(String id) {
         return new IncomingMessage(
-                new People.Account("slack", "U024BE7LH"),
+                People.Account.ofId("slack", "U024BE7LH"),
                 new Place("slack:C024BE91L", "top:1712345678.000100:U024BE7LH"),
                 "status",
                 Addressing.ADDRESSED,

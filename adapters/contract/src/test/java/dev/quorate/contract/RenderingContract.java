@@ -76,7 +76,8 @@ public abstract class RenderingContract<M> {
         var hostile = hostile();
         while (rows.size() < 300) {
             rows.add(Report.Row.text("row" + rows.size() + "x " + TextEscaper.truncate(hostile.get(), 40)));
-            var alarm = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, Report.of(rows), List.of());
+            var alarm = new Notice.Incident(
+                    "1", "prod", Notice.Incident.Stage.BEGUN, Report.of(rows), List.of(), Optional.empty());
             var posted = textOf(rendering().renderNotice(alarm).message());
             var edited = new Edit.StateOnTop<M>(state, "Resolved at 02:11:40 UTC.", alarm)
                     .render(rendering())
@@ -144,7 +145,7 @@ public abstract class RenderingContract<M> {
         for (var round = 0; round < LINES / 5; round++) {
             isSafe(rendering().renderPlain(Line.of(hostile.get().repeat(1 + round % 40) + "."), List.of()));
             var columns = Stream.generate(hostile).limit(2).map(Line::of).toList();
-            var part = rendering().tryRenderPlain(new MessageLayout(List.of(), columns, false, Optional.empty()));
+            var part = rendering().tryRenderPlain(MessageLayout.of(List.of(), columns, false, Optional.empty()));
             part.ifPresent(this::isSafe);
             fitting += part.isPresent() ? 1 : 0;
         }

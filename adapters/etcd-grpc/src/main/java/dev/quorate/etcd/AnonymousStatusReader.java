@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.EndpointView.Status;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.AuthTokens;
@@ -68,7 +69,8 @@ record AnonymousStatusReader(TlsContextCache trust, Optional<SshTunnelPort> tunn
                 bytes.get(),
                 inUse.get(),
                 false,
-                header.getRevision()));
+                header.getRevision(),
+                V2Store.OFF));
     }
 
     private static Optional<Long> parseGauge(String name, String metrics) {

@@ -50,7 +50,7 @@ final class DeadlineExecutor implements AutoCloseable {
         Supplier<Evidence> evidence =
                 () -> new Evidence(at, endpoint.toString(), Duration.ofNanos(System.nanoTime() - start));
         Function<NoAnswerCause, EndpointView> silent =
-                why -> new EndpointView.Silent(endpoint, evidence.get(), why.kind(), why.clause());
+                why -> EndpointView.Silent.of(endpoint, evidence.get(), why.kind(), why.clause());
         Callable<EndpointView> observation = () -> {
             try {
                 var seen = reader.read();

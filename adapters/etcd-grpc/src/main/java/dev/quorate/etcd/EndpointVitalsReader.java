@@ -78,12 +78,12 @@ record EndpointVitalsReader(
                 ? Optional.of(contents.readUsage(endpoint, within))
                 : Optional.<Usage>empty();
         var history = awaitPart(keys, deadline);
-        return new Vitals(
-                        own.credentials(),
-                        awaitPart(port, deadline).orElseGet(Contact.Untried::new),
-                        awaitPart(denial, deadline),
-                        awaitPart(metrics, deadline).stream().toList())
-                .holding(new Contents(
+        return Vitals.NONE
+                .withCredentials(own.credentials())
+                .withClientPort(awaitPart(port, deadline).orElseGet(Contact.Untried::new))
+                .withDenial(awaitPart(denial, deadline))
+                .withSamples(awaitPart(metrics, deadline).stream().toList())
+                .withContents(new Contents(
                         awaitPart(kubernetes, deadline),
                         usage,
                         history,

@@ -77,7 +77,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
         var missing = credentials.fetch();
         if (missing.isPresent()) {
             var evidence = new Evidence(clock.now(), endpoint.toString(), Duration.ZERO);
-            return new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, missing.get());
+            return EndpointView.Silent.of(endpoint, evidence, Silence.TUNNEL, missing.get());
         }
         tunnel.ifPresent(way -> way.awaitLogins(endpoint));
         return blameTunnelIfDown(endpoint, observeInKnownApi(endpoint, deadline, observer));
@@ -88,7 +88,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
         return view instanceof EndpointView.Silent(_, var evidence, var kind, _, _)
                         && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
                 ? tunnel.flatMap(way -> way.findFailure(endpoint))
-                        .<EndpointView>map(why -> new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, why))
+                        .<EndpointView>map(why -> EndpointView.Silent.of(endpoint, evidence, Silence.TUNNEL, why))
                         .orElse(view)
                 : view;
     }

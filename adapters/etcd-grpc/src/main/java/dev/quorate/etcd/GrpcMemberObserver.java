@@ -236,7 +236,7 @@ final class GrpcMemberObserver {
         var status = statusReader
                 .readStatus(channel, endpoint, deadline)
                 .orElseThrow(() -> new NoStatusException(Silence.OTHER, "etcd runs, but cannot log me in: " + why));
-        return new Observation(status, new NotCurrent(why));
+        return new Observation(status, NotCurrent.of(why));
     }
 
     /// etcd asks the quorum first and checks permissions afterwards, so a denied read proves a quorum too.
@@ -271,7 +271,7 @@ final class GrpcMemberObserver {
     private static Reading readFromQuorum(
             Channel authed, Deadline deadline, Status status, Duration within, boolean listsAlarms) {
         if (status.learner()) {
-            return new NotCurrent("it is a learner");
+            return NotCurrent.of("it is a learner");
         }
         try {
             return readCurrentState(authed, GrpcDeadlines.shorten(deadline, LOCAL_MEMBERS_TIME), listsAlarms);
@@ -292,7 +292,7 @@ final class GrpcMemberObserver {
         var alarms = GrpcDeadlines.await(alarming, deadline);
         return GrpcMessages.toMembers(members)
                 .<Reading>map(list -> new Current(revision, list, GrpcMessages.toAlarms(alarms)))
-                .orElseGet(() -> new NotCurrent("it lists a member whose peer URL I cannot read"));
+                .orElseGet(() -> NotCurrent.of("it lists a member whose peer URL I cannot read"));
     }
 
     /// Returns the member list that this member has applied locally, which may be stale.

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -63,7 +64,8 @@ final class GrpcMessages {
                         answer.getDbSize(),
                         answer.getDbSizeInUse(),
                         answer.getIsLearner(),
-                        answer.getHeader().getRevision()));
+                        answer.getHeader().getRevision(),
+                        V2Store.OFF));
     }
 
     /// Converts the list. Empty if a member has no readable peer URL, because we cannot identify it without one.
@@ -80,7 +82,7 @@ final class GrpcMessages {
     private static Member toMember(io.etcd.jetcd.api.Member member) {
         var peerUrls = parseUrls(member.getPeerURLsList());
         var clientUrls = parseUrls(member.getClientURLsList());
-        return new Member(new MemberId(member.getID()), member.getName(), peerUrls, clientUrls, member.getIsLearner());
+        return Member.of(new MemberId(member.getID()), member.getName(), peerUrls, clientUrls, member.getIsLearner());
     }
 
     private static boolean hasPeerUrl(Member member) {

@@ -26,7 +26,7 @@ record RangeKeyReader(KVGrpc.KVBlockingStub keys) implements KeyReader {
     KeyCount countCurrentKeys() {
         var all = keys.range(
                 rangeRequest(UNBOUNDED, UNBOUNDED, 0).setCountOnly(true).build());
-        return new KeyCount(all.getHeader().getRevision(), all.getCount());
+        return KeyCount.of(all.getHeader().getRevision(), all.getCount());
     }
 
     @Override

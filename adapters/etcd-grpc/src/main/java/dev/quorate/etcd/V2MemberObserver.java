@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.EndpointView.Status;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.port.Clock;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
@@ -59,7 +60,8 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
                 0,
                 0,
                 false,
-                store.numberHeader("X-Etcd-Index").orElse(0));
+                store.numberHeader("X-Etcd-Index").orElse(0),
+                V2Store.OFF);
         return new GrpcMemberObserver.Observation(status, reading);
     }
 
@@ -102,7 +104,7 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
         }
         var members = parseMembers(requireAccess(http.get("/v2/members")));
         return members.stream().anyMatch(member -> member.peerUrls().isEmpty()) || members.isEmpty()
-                ? new NotCurrent("it lists a member whose peer URL I cannot read")
+                ? NotCurrent.of("it lists a member whose peer URL I cannot read")
                 : new Current(revision.getAsLong(), members, List.of());
     }
 
@@ -122,7 +124,7 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
             var peerUrls = parseUrls(node.path("peerURLs"));
             var clientUrls = parseUrls(node.path("clientURLs"));
             MemberId.parse(node.path("id").asText())
-                    .ifPresent(id -> members.add(new Member(id, name, peerUrls, clientUrls, false)));
+                    .ifPresent(id -> members.add(Member.of(id, name, peerUrls, clientUrls, false)));
         }
         return List.copyOf(members);
     }

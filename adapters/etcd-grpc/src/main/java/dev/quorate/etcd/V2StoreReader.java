@@ -64,7 +64,8 @@ final class V2StoreReader {
             return view;
         }
         return status.version().has(Capability.V2_STORE)
-                ? new EndpointView.Answered(endpoint, evidence, status.with(read(endpoint, status, timeLeft)), reading)
+                ? new EndpointView.Answered(
+                        endpoint, evidence, status.withV2(read(endpoint, status, timeLeft)), reading)
                 : view;
     }
 

@@ -1,8 +1,10 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.testing.Await;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -149,7 +152,10 @@ final class EditedEtcd implements AutoCloseable {
                 0,
                 0,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Symptoms.NONE,
+                Map.of(),
+                DependentUnits.NONE);
         return new HostView.Reached(address, new Evidence(Instant.EPOCH, "ssh", Duration.ZERO), facts);
     }
 

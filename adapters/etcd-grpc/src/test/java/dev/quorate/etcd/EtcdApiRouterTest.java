@@ -15,6 +15,7 @@ import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -239,7 +240,13 @@ final class EtcdApiRouterTest {
     }
 
     private EtcdAccess access(Optional<EtcdAccess.Tls> tls) {
-        return new EtcdAccess(tls, Optional.empty(), cluster.directory().resolve("snapshots"));
+        return new EtcdAccess(
+                tls,
+                Optional.empty(),
+                cluster.directory().resolve("snapshots"),
+                new SharedEventLoops(),
+                Optional.empty(),
+                Optional::empty);
     }
 
     private static Optional<EtcdAccess.Tls> tls(Path ca, Certificates bot) {

@@ -15,6 +15,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import java.nio.file.Path;
@@ -51,7 +52,12 @@ final class FaultyCluster implements AutoCloseable {
         endpoints = new ArrayList<>(cluster.endpoints());
         etcd = new GrpcEtcd(
                 new EtcdAccess(
-                        Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 clock);
     }
 
@@ -166,7 +172,7 @@ final class FaultyCluster implements AutoCloseable {
     }
 
     private ClusterState look() {
-        return new ClusterState(
+        return ClusterState.of(
                 new ClusterName("sample"),
                 clock.now(),
                 endpoints.stream()

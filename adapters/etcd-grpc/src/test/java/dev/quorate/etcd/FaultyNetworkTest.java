@@ -15,6 +15,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,7 +51,12 @@ final class FaultyNetworkTest {
         cluster = RealCluster.start(3);
         etcd = new GrpcEtcd(
                 new EtcdAccess(
-                        Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 clock);
         for (var endpoint : cluster.endpoints()) {
             Listening.await(endpoint);

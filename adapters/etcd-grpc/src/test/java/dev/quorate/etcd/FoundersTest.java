@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,10 @@ final class FoundersTest {
                         new EtcdAccess(
                                 Optional.empty(),
                                 Optional.empty(),
-                                cluster.directory().resolve("snapshots")),
+                                cluster.directory().resolve("snapshots"),
+                                new SharedEventLoops(),
+                                Optional.empty(),
+                                Optional::empty),
                         clock)) {
             var answered = whole(etcd, cluster);
             var genesis = Genesis.of(cluster.token(), cluster.founders()).orElseThrow();

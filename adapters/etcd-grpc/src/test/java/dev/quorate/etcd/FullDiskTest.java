@@ -9,6 +9,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,13 @@ final class FullDiskTest {
     void a_snapshot_that_would_fit_does_not_take_the_records_room() throws Exception {
         var clock = new WallClock();
         var directory = temporary.resolve("snapshots");
-        var access = new EtcdAccess(Optional.empty(), Optional.empty(), directory);
+        var access = new EtcdAccess(
+                Optional.empty(),
+                Optional.empty(),
+                directory,
+                new SharedEventLoops(),
+                Optional.empty(),
+                Optional::empty);
         try (var disk = new SmallDisk(directory, 64);
                 var cluster = RealCluster.start(1);
                 var etcd = new GrpcEtcd(access, clock)) {

@@ -60,7 +60,8 @@ final class GlanceTest {
                         login,
                         cluster.directory().resolve("snapshots"),
                         new SharedEventLoops(),
-                        tunnel),
+                        tunnel,
+                        Optional::empty),
                 new WallClock());
         made.onDisconnect(disconnects::release);
         return made;

@@ -14,6 +14,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.CompactOption;
@@ -51,7 +52,15 @@ final class GrpcEtcdTest extends EtcdV3Contract {
     void takeCluster() throws InterruptedException {
         cluster = nursery.take();
         var snapshots = cluster.directory().resolve("snapshots");
-        etcd = new GrpcEtcd(new EtcdAccess(Optional.empty(), Optional.empty(), snapshots), clock);
+        etcd = new GrpcEtcd(
+                new EtcdAccess(
+                        Optional.empty(),
+                        Optional.empty(),
+                        snapshots,
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                clock);
     }
 
     @AfterEach
@@ -130,9 +139,9 @@ final class GrpcEtcdTest extends EtcdV3Contract {
             keys.compact(keys.put(lock, lock).get().getHeader().getRevision()).get();
             var key = HexFormat.of().formatHex(lock.getBytes());
 
-            assertThat(etcd.hasChange(new StoredChange(key, created + 1, created), at, Await.DEADLINE))
+            assertThat(etcd.hasChange(new StoredChange(key, created + 1, created, new TreeMap<>()), at, Await.DEADLINE))
                     .isEqualTo(Shared.UNKNOWN);
-            assertThat(etcd.hasChange(new StoredChange(key, created, created), at, Await.DEADLINE))
+            assertThat(etcd.hasChange(new StoredChange(key, created, created, new TreeMap<>()), at, Await.DEADLINE))
                     .isEqualTo(Shared.YES);
         }
     }

@@ -17,6 +17,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import java.io.IOException;
@@ -57,7 +58,12 @@ final class GrpcMemberObserverTest {
         cluster = RealCluster.start(3);
         etcd = new GrpcEtcd(
                 new EtcdAccess(
-                        Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 clock);
         cluster.endpoints().forEach(this::current);
     }
@@ -154,7 +160,7 @@ final class GrpcMemberObserverTest {
         var client = cluster.join(peerUrl);
         var learner = Await.value("the learner answers", () -> answered(client));
         assertThat(learner.status().learner()).isTrue();
-        assertThat(learner.reading()).isEqualTo(new EndpointView.NotCurrent("it is a learner"));
+        assertThat(learner.reading()).isEqualTo(EndpointView.NotCurrent.of("it is a learner"));
 
         assertThat(decided(new EtcdCall.Promote(learner.status().memberId()), via))
                 .isEqualTo(new CallOutcome.Done(
@@ -237,7 +243,7 @@ final class GrpcMemberObserverTest {
     }
 
     private Optional<Integer> healthyVoters() {
-        var seen = new ClusterState(new ClusterName("lab"), clock.now(), lookAtAll(), List.of(), List.of());
+        var seen = ClusterState.of(new ClusterName("lab"), clock.now(), lookAtAll(), List.of(), List.of());
         return seen.health() instanceof ClusterHealth.Clear clear
                 ? Optional.of(clear.healthyVoters().size())
                 : Optional.empty();

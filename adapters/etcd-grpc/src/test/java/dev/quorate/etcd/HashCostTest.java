@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
@@ -45,7 +46,10 @@ final class HashCostTest {
                         new EtcdAccess(
                                 Optional.empty(),
                                 Optional.empty(),
-                                cluster.directory().resolve("snapshots")),
+                                cluster.directory().resolve("snapshots"),
+                                new SharedEventLoops(),
+                                Optional.empty(),
+                                Optional::empty),
                         new WallClock());
                 var client = Client.builder()
                         .endpoints(URI.create(cluster.endpoints().getFirst().toString()))

@@ -14,6 +14,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,7 +43,12 @@ final class HttpEtcdTest extends EtcdV2Contract {
         cluster = RealCluster.start("http", 3, AS_ETCD_2);
         etcd = new HttpEtcd(
                 new EtcdAccess(
-                        Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 clock,
                 Optional.empty());
     }

@@ -12,6 +12,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -99,7 +100,13 @@ final class HttpLoginTest {
 
     private HttpEtcd as(Optional<EtcdAccess.Login> login) {
         return new HttpEtcd(
-                new EtcdAccess(Optional.empty(), login, cluster.directory().resolve("snapshots")),
+                new EtcdAccess(
+                        Optional.empty(),
+                        login,
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 clock,
                 Optional.empty());
     }

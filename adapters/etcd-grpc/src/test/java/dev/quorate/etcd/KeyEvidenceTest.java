@@ -26,6 +26,7 @@ import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.Sample;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.op.Op;
@@ -78,7 +79,14 @@ final class KeyEvidenceTest {
 
         GrpcEtcd as(Optional<EtcdAccess.Login> login) {
             return new GrpcEtcd(
-                    new EtcdAccess(Optional.empty(), login, cluster.directory().resolve("snapshots")), new WallClock());
+                    new EtcdAccess(
+                            Optional.empty(),
+                            login,
+                            cluster.directory().resolve("snapshots"),
+                            new SharedEventLoops(),
+                            Optional.empty(),
+                            Optional::empty),
+                    new WallClock());
         }
 
         /// `a` writes that key, `a=1` gives it a value, `a*3` writes it three times, `a#3` writes three keys with

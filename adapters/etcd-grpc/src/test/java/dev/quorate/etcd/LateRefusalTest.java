@@ -36,7 +36,8 @@ final class LateRefusalTest {
     void a_refusal_at_the_first_read_counts_as_a_refused_connection(String scheme, @TempDir Path snapshots) {
         var endpoint = new Url(scheme, "etcd-0.etcd.store.svc", 2379);
         var tunnel = Optional.<SshTunnelPort>of(new LateTunnel());
-        var access = new EtcdAccess(Optional.empty(), Optional.empty(), snapshots, new SharedEventLoops(), tunnel);
+        var access = new EtcdAccess(
+                Optional.empty(), Optional.empty(), snapshots, new SharedEventLoops(), tunnel, Optional::empty);
         try (var etcd = new EtcdApiRouter(access, new WallClock())) {
             assertThat(etcd.observe(endpoint, Await.DEADLINE))
                     .isInstanceOfSatisfying(

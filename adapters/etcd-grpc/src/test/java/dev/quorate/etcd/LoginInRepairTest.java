@@ -18,6 +18,7 @@ import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -259,7 +260,15 @@ final class LoginInRepairTest {
     }
 
     private GrpcEtcd bot(Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login) {
-        var etcd = new GrpcEtcd(new EtcdAccess(tls, login, folder.resolve("snapshots")), clock);
+        var etcd = new GrpcEtcd(
+                new EtcdAccess(
+                        tls,
+                        login,
+                        folder.resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                clock);
         opened.add(etcd);
         return etcd;
     }

@@ -20,6 +20,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -282,7 +283,14 @@ final class LoginTest {
 
     private GrpcEtcd as(Optional<EtcdAccess.Login> login) {
         var etcd = new GrpcEtcd(
-                new EtcdAccess(Optional.empty(), login, cluster.directory().resolve("snapshots")), clock);
+                new EtcdAccess(
+                        Optional.empty(),
+                        login,
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                clock);
         opened.add(etcd);
         return etcd;
     }

@@ -19,6 +19,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -46,7 +47,10 @@ final class MaintenanceCallsTest {
                 new EtcdAccess(
                         Optional.empty(),
                         Optional.of(login),
-                        cluster.directory().resolve("snapshots")),
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 new WallClock());
     }
 
@@ -144,10 +148,10 @@ final class MaintenanceCallsTest {
         Users.require(endpoint);
         var history = contents(Vitals.Part.KEY_HISTORY).keys().orElseThrow();
         var sample = history.fall().orElseThrow().sample();
-        var fall = Optional.of(new KeyFall(new KeyCount(32, 31), new KeyCount(33, 1), true, sample));
+        var fall = Optional.of(new KeyFall(KeyCount.of(32, 31), KeyCount.of(33, 1), true, sample));
 
         assertThat(sample).hasSize(15);
-        assertThat(history).isEqualTo(new KeyHistory(new KeyCount(36, 2), 0, fall, false, fall, Optional.empty()));
+        assertThat(history).isEqualTo(new KeyHistory(KeyCount.of(36, 2), 0, fall, false, fall, Optional.empty()));
         try (var guest = as(Users.GUEST)) {
             assertThat(guest.readVitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                             .contents()
@@ -156,10 +160,11 @@ final class MaintenanceCallsTest {
         }
         does(new EtcdCall.Compact(32));
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
-                .contains(new KeyHistory(new KeyCount(36, 2), 32, fall, false, fall, Optional.empty()));
+                .contains(new KeyHistory(KeyCount.of(36, 2), 32, fall, false, fall, Optional.empty()));
         does(new EtcdCall.Compact(33));
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
-                .contains(new KeyHistory(new KeyCount(36, 2), 33, Optional.empty()));
+                .contains(new KeyHistory(
+                        KeyCount.of(36, 2), 33, Optional.empty(), false, Optional.empty(), Optional.empty()));
     }
 
     @Test

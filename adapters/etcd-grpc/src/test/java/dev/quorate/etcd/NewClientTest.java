@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,15 @@ final class NewClientTest {
                 ours.ca(), Optional.of(new EtcdAccess.ClientCertificate(ours.certificate("bot"), ours.key("bot"))));
         record Change(Path certificate, Path key, Optional<String> obstacle) {}
         try (var cluster = RealCluster.start("https", 1, flags);
-                var etcd = new GrpcEtcd(new EtcdAccess(Optional.of(tls), Optional.empty(), home), clock)) {
+                var etcd = new GrpcEtcd(
+                        new EtcdAccess(
+                                Optional.of(tls),
+                                Optional.empty(),
+                                home,
+                                new SharedEventLoops(),
+                                Optional.empty(),
+                                Optional::empty),
+                        clock)) {
             var endpoint = cluster.endpoints().getFirst();
             Listening.await(endpoint);
             assertThat(etcd.poll(endpoint, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
@@ -85,7 +94,15 @@ final class NewClientTest {
     @Test
     void a_port_without_tls_must_answer_and_not_only_accept(@TempDir Path home) {
         try (var cluster = RealCluster.start(1);
-                var etcd = new GrpcEtcd(new EtcdAccess(Optional.empty(), Optional.empty(), home), clock)) {
+                var etcd = new GrpcEtcd(
+                        new EtcdAccess(
+                                Optional.empty(),
+                                Optional.empty(),
+                                home,
+                                new SharedEventLoops(),
+                                Optional.empty(),
+                                Optional::empty),
+                        clock)) {
             var endpoint = cluster.endpoints().getFirst();
             Listening.await(endpoint);
             assertThat(obstacle(etcd, endpoint, Await.DEADLINE)).isEmpty();
@@ -104,7 +121,15 @@ final class NewClientTest {
         var ours = new Certificates("ours", home).sign("bot", "127.0.0.1").sign("other", "127.0.0.1");
         var tls = new EtcdAccess.Tls(
                 ours.ca(), Optional.of(new EtcdAccess.ClientCertificate(ours.certificate("bot"), ours.key("bot"))));
-        try (var etcd = new GrpcEtcd(new EtcdAccess(Optional.of(tls), Optional.empty(), home), clock)) {
+        try (var etcd = new GrpcEtcd(
+                new EtcdAccess(
+                        Optional.of(tls),
+                        Optional.empty(),
+                        home,
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                clock)) {
             Supplier<Credentials.Key> key =
                     () -> etcd.readVitals(new Url("https", "127.0.0.1", 1), Set.of(), Await.DEADLINE)
                             .credentials()

@@ -20,6 +20,7 @@ import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,15 @@ final class OldReleasesTest {
 
     @BeforeEach
     void open() {
-        etcd = new EtcdApiRouter(new EtcdAccess(Optional.empty(), Optional.empty(), directory), new WallClock());
+        etcd = new EtcdApiRouter(
+                new EtcdAccess(
+                        Optional.empty(),
+                        Optional.empty(),
+                        directory,
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                new WallClock());
     }
 
     @AfterEach

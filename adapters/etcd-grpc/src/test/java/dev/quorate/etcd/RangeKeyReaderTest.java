@@ -15,6 +15,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -43,7 +44,12 @@ final class RangeKeyReaderTest {
     private final Url endpoint = cluster.endpoints().getFirst();
     private final GrpcEtcd etcd = new GrpcEtcd(
             new EtcdAccess(
-                    Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
+                    Optional.empty(),
+                    Optional.empty(),
+                    cluster.directory().resolve("snapshots"),
+                    new SharedEventLoops(),
+                    Optional.empty(),
+                    Optional::empty),
             new WallClock());
 
     @AfterEach
@@ -63,7 +69,7 @@ final class RangeKeyReaderTest {
         fill("/sessions/", 50, grant(2));
         revoke(2);
         var found = fall().orElseThrow();
-        assertThat(found).isEqualTo(new KeyFall(new KeyCount(4, 600), new KeyCount(5, 0), true, found.sample()));
+        assertThat(found).isEqualTo(new KeyFall(KeyCount.of(4, 600), KeyCount.of(5, 0), true, found.sample()));
         assertThat(found.sample()).isNotEmpty().allMatch(key -> key.startsWith("2f636f6e6669672f"), "of /config/");
     }
 

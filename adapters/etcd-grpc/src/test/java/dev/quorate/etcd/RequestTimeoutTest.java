@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,15 @@ final class RequestTimeoutTest {
         var clock = new WallClock();
         var slow = List.of("--heartbeat-interval=100", "--election-timeout=" + ELECTION.toMillis());
         try (var cluster = RealCluster.start(binary, 2, slow);
-                var etcd = new GrpcEtcd(new EtcdAccess(Optional.empty(), Optional.empty(), snapshots), clock)) {
+                var etcd = new GrpcEtcd(
+                        new EtcdAccess(
+                                Optional.empty(),
+                                Optional.empty(),
+                                snapshots,
+                                new SharedEventLoops(),
+                                Optional.empty(),
+                                Optional::empty),
+                        clock)) {
             var endpoint = cluster.endpoints().getFirst();
             Await.until("it reads", () -> isCurrent(etcd, endpoint));
             cluster.killMember(1);

@@ -12,6 +12,7 @@ import dev.quorate.core.port.SnapshotReader.TransferListener;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
@@ -47,7 +48,12 @@ final class SlowSnapshotTest {
         cluster = RealCluster.start(1);
         etcd = new GrpcEtcd(
                 new EtcdAccess(
-                        Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        cluster.directory().resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
                 clock);
         var endpoint = cluster.endpoints().getFirst();
         Listening.await(endpoint);

@@ -18,6 +18,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.PemSource;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -116,7 +117,13 @@ final class TlsTest {
     @Test
     void a_bot_that_met_the_cluster_without_authentication_logs_in_once_that_is_back() {
         var tls = tls(ours.ca(), ours);
-        var access = new EtcdAccess(tls, Optional.of(Users.ROOT), home.resolve("snapshots"));
+        var access = new EtcdAccess(
+                tls,
+                Optional.of(Users.ROOT),
+                home.resolve("snapshots"),
+                new SharedEventLoops(),
+                Optional.empty(),
+                Optional::empty);
         try (var own = secured("server");
                 var etcd = new GrpcEtcd(access, clock)) {
             var url = own.endpoints().getFirst();
@@ -267,13 +274,13 @@ final class TlsTest {
     private String diagnosis(Optional<EtcdAccess.Tls> tls, Url endpoint) {
         try (var etcd = etcd(tls)) {
             var vitals = etcd.readVitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), Await.DEADLINE);
-            var seen = new ClusterState(
+            var seen = ClusterState.of(
                             new ClusterName("test"),
                             clock.now(),
                             List.of(etcd.observe(endpoint, Await.DEADLINE)),
                             List.of(),
                             List.of())
-                    .with(new Examination(Map.of(), Map.of(endpoint, vitals)));
+                    .withExam(Examination.NONE.withEndpoints(Map.of(endpoint, vitals)));
             var findings = Detectors.runAll(seen);
             assertThat(findings).hasSize(1);
             return findings.getFirst().code().id() + " " + findings.getFirst().summary();
@@ -282,7 +289,13 @@ final class TlsTest {
 
     @Test
     void a_member_that_refuses_one_handshake_is_not_taken_for_down() throws IOException {
-        var access = new EtcdAccess(tls(ours.ca(), ours), Optional.empty(), home.resolve("snapshots"));
+        var access = new EtcdAccess(
+                tls(ours.ca(), ours),
+                Optional.empty(),
+                home.resolve("snapshots"),
+                new SharedEventLoops(),
+                Optional.empty(),
+                Optional::empty);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 var front = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var etcd = new EtcdApiRouter(access, clock)) {
@@ -338,7 +351,15 @@ final class TlsTest {
     }
 
     private GrpcEtcd etcd(Optional<EtcdAccess.Tls> tls) {
-        return new GrpcEtcd(new EtcdAccess(tls, Optional.empty(), home.resolve("snapshots")), clock);
+        return new GrpcEtcd(
+                new EtcdAccess(
+                        tls,
+                        Optional.empty(),
+                        home.resolve("snapshots"),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                clock);
     }
 
     private static String silence(GrpcEtcd etcd, Url endpoint) {

@@ -51,8 +51,8 @@ record HostCertificateReader(
 
     /// One group of the script's arguments.
     private record Query(String kind, String subject, String second, String third) {
-        Query(String kind, String subject) {
-            this(kind, subject, "", "");
+        static Query of(String kind, String subject) {
+            return new Query(kind, subject, "", "");
         }
 
         static Query file(String path, String maxBytes) {
@@ -106,20 +106,20 @@ record HostCertificateReader(
     /// The lock is tried before and after the files are read, so that no renewal can have written in between.
     private Stream<Query> fileQueries() {
         return Stream.of(
-                        keyFolders().map(folder -> new Query("busy", folder)),
+                        keyFolders().map(folder -> Query.of("busy", folder)),
                         tls.listKeyPairs().stream()
                                 .flatMap(pair -> Stream.of(
                                         Query.file(pair.certificate(), MAX_CHAIN_BYTES),
                                         Query.file(pair.certificate() + TlsFiles.STAGED_SUFFIX, MAX_CHAIN_BYTES),
                                         new Query("kept", pair.certificate(), MAX_CHAIN_BYTES, ""),
-                                        new Query("staged", pair.certificate()),
-                                        new Query("staged", pair.key()))),
+                                        Query.of("staged", pair.certificate()),
+                                        Query.of("staged", pair.key()))),
                         authorityPaths().values().stream().map(path -> Query.file(path, MAX_BUNDLE_BYTES)),
-                        authorityKeyPaths().map(path -> new Query("exists", path)),
+                        authorityKeyPaths().map(path -> Query.of("exists", path)),
                         linkQueries(),
                         kubeadmQueries().values().stream(),
-                        Stream.of(new Query("program", "kubeadm")),
-                        keyFolders().map(folder -> new Query("busy", folder + "/.")))
+                        Stream.of(Query.of("program", "kubeadm")),
+                        keyFolders().map(folder -> Query.of("busy", folder + "/.")))
                 .flatMap(queries -> queries);
     }
 
@@ -127,7 +127,7 @@ record HostCertificateReader(
         return Stream.concat(
                         tls.listKeyPairs().stream().flatMap(pair -> Stream.of(pair.key(), pair.certificate())),
                         tls.pathsByVariable().values().stream())
-                .map(path -> new Query("links", path));
+                .map(path -> Query.of("links", path));
     }
 
     private Map<String, String> parseForeignLinks(ScriptOutput files) {
@@ -169,14 +169,14 @@ record HostCertificateReader(
         var others = new TreeMap<String, Query>();
         tls.kubeadmFolder().ifPresent(folder -> {
             KUBEADM_CERTS.forEach(name -> others.put(name, Query.file(folder + "/" + name + ".crt", MAX_CHAIN_BYTES)));
-            KUBECONFIGS.forEach(name -> others.put(name, new Query("kubeconfig", "/etc/kubernetes/" + name)));
+            KUBECONFIGS.forEach(name -> others.put(name, Query.of("kubeconfig", "/etc/kubernetes/" + name)));
         });
         return others;
     }
 
     private static KeyPair parseKeyPair(TlsFiles.KeyPairPaths pair, ScriptOutput files) {
         UnaryOperator<String> next =
-                path -> new Query("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED_SUFFIX : path;
+                path -> Query.of("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED_SUFFIX : path;
         var current = parseCertificateFile(pair.certificate(), pair.key(), files);
         var staged = parseCertificateFile(next.apply(pair.certificate()), next.apply(pair.key()), files);
         return new KeyPair(pair, current, staged.equals(current) ? Optional.empty() : Optional.of(staged));
@@ -197,12 +197,12 @@ record HostCertificateReader(
         kubeadmQueries().forEach((name, query) -> query.findChain(files).ifPresent(chain -> others.put(name, chain)));
         var clock = Instant.ofEpochSecond(Long.parseLong(files.text("clock")));
         var authorityKey = authorityKeyPaths()
-                .filter(path -> new Query("exists", path).isConfirmedIn(files))
+                .filter(path -> Query.of("exists", path).isConfirmedIn(files))
                 .findFirst();
-        var hasKubeadm = new Query("program", "kubeadm").isConfirmedIn(files);
+        var hasKubeadm = Query.of("program", "kubeadm").isConfirmedIn(files);
         var isBusy = keyFolders()
                 .flatMap(folder -> Stream.of(folder, folder + "/."))
-                .anyMatch(folder -> new Query("busy", folder).isConfirmedIn(files));
+                .anyMatch(folder -> Query.of("busy", folder).isConfirmedIn(files));
         return new HostCertificates(
                 clock,
                 pairs,
@@ -219,7 +219,7 @@ record HostCertificateReader(
     private Map<String, Optional<CertificateChain>> parseKeptCopies(ScriptOutput files) {
         var copies = new TreeMap<String, Optional<CertificateChain>>();
         for (var pair : tls.listKeyPairs()) {
-            var part = new Query("kept", pair.certificate()).findSection(files);
+            var part = Query.of("kept", pair.certificate()).findSection(files);
             for (var path : part.values("kept")) {
                 copies.put(
                         path,
@@ -310,7 +310,7 @@ record HostCertificateReader(
                 .filter(url -> url.scheme().equals("http"))
                 .filter(_ -> tls.unit().supervisor().unitContainer().isEmpty())
                 .findFirst()
-                .map(url -> new Query("plain", hostAndPort(url) + HEALTH_PATH));
+                .map(url -> Query.of("plain", hostAndPort(url) + HEALTH_PATH));
     }
 
     private Optional<Query> etcdctlQuery(CertificateFile clientCert) {

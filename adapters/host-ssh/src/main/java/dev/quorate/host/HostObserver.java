@@ -299,7 +299,7 @@ final class HostObserver {
     private Facts redactLogLines(Facts facts) {
         var symptoms = facts.symptoms();
         var lines = redaction.redactLines(symptoms.lastLines().stream()).toList();
-        return symptoms.lastLines().isEmpty() ? facts : facts.with(symptoms.saying(lines));
+        return symptoms.lastLines().isEmpty() ? facts : facts.withSymptoms(symptoms.withLastLines(lines));
     }
 
     private Evidence buildEvidence(Address host, long start) {

@@ -267,7 +267,8 @@ final class DiagnosticsScriptTest {
                 .isEqualTo(new HostTimes(
                         Optional.of(Instant.ofEpochSecond(900)),
                         Optional.of(Instant.ofEpochSecond(950)),
-                        Map.of("/etc/default/etcd", new HostTimes.File(Instant.ofEpochSecond(960), 12))));
+                        Map.of("/etc/default/etcd", new HostTimes.File(Instant.ofEpochSecond(960), 12)),
+                        List.of()));
     }
 
     @Test
@@ -316,12 +317,13 @@ final class DiagnosticsScriptTest {
                         20_480,
                         9,
                         1024,
-                        Optional.of(new HostExam.Throttling(0.5, 100, 40))));
+                        Optional.of(new HostExam.Throttling(0.5, 100, 40)),
+                        0));
     }
 
     @Test
     void what_was_not_read_is_missing_and_not_zero() {
-        assertThat(exam("disk", "4096 10", "memory", "", "process", "Pid: x")).isEqualTo(new HostExam(List.of()));
+        assertThat(exam("disk", "4096 10", "memory", "", "process", "Pid: x")).isEqualTo(HostExam.ofLog(List.of()));
     }
 
     @Test

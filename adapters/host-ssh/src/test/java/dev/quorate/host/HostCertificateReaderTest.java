@@ -78,7 +78,11 @@ final class HostCertificateReaderTest {
                 new TreeMap<>(settings),
                 List.of(),
                 List.of("/usr/bin/etcd"),
-                1);
+                1,
+                "enabled",
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
         Function<Probe, Probe.Result> trial =
                 probe -> probe instanceof Probe.KeyPair pair && pair.key().endsWith(".new")
                         ? new Probe.Result.Unmet("another key")

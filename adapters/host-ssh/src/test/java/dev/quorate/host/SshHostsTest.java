@@ -115,7 +115,7 @@ final class SshHostsTest {
             shell.say(Fixtures.text("look-masked.out"));
             shell.exit(0);
         });
-        var view = hosts.observe(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2")), Await.DEADLINE);
+        var view = hosts.observe(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2", "")), Await.DEADLINE);
         assertThat(view.data()).isPresent();
         assertThat(host.lines().getFirst()).endsWith("look 'etcd2.service' '/var/lib/etcd2' '' '' ''");
     }
@@ -219,12 +219,13 @@ final class SshHostsTest {
 
     private HostPort.ActionResult fenceAndLook() {
         return hosts.executeAndObserve(
-                new Action.Fence(HOST, UNIT), new HostFocus(HOST, UNIT, "/var/lib/etcd2"), Await.DEADLINE);
+                new Action.Fence(HOST, UNIT), new HostFocus(HOST, UNIT, "/var/lib/etcd2", ""), Await.DEADLINE);
     }
 
     @Test
     void a_hostile_focus_is_not_sent() {
-        var view = hosts.observe(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/$(reboot)")), Await.DEADLINE);
+        var view =
+                hosts.observe(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/$(reboot)", "")), Await.DEADLINE);
         assertThat(view).isInstanceOf(Unreached.class);
         assertThat(host.lines()).isEmpty();
     }

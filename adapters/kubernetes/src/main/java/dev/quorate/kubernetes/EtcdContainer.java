@@ -52,7 +52,7 @@ record EtcdContainer(JsonNode pod, JsonNode json) {
 
     PodTemplate toTemplate(ContainerVariables variables, SettingRedactor redaction) {
         var command = Stream.concat(Fields.texts(json.path("command")), Fields.texts(json.path("args")));
-        var template = new PodTemplate(
+        var template = PodTemplate.of(
                 name(),
                 TextEscaper.escapeLine(Fields.text(json.path("image"))),
                 redaction.redactWords(command.map(variables::expand).toList()),
@@ -65,7 +65,7 @@ record EtcdContainer(JsonNode pod, JsonNode json) {
                 Optional.empty(),
                 listProbes(redaction),
                 new ContainerMounts(this).list());
-        return template.with(new ContainerMounts(this).findDataVolume(template, variables));
+        return template.withDataOn(new ContainerMounts(this).findDataVolume(template, variables));
     }
 
     /// A hook that calls a URL is given as `GET PATH`. One that only sleeps is left out.

@@ -29,7 +29,7 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
         var runs = readRuns(pod, deadline);
         var events = pod.events().stream().map(PodLogReader::toLine);
         var lines = Stream.concat(runs.log().stream(), events).distinct().sorted(Comparator.comparing(LogLine::at));
-        return new HostExam(lines.toList()).lacking(runs.unread());
+        return HostExam.ofLog(lines.toList()).lacking(runs.unread());
     }
 
     /// Reads the same number of lines as `read`, and keeps all that are recent.
@@ -53,7 +53,7 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
 
     private HostExam readRuns(PodFacts pod, Duration deadline) {
         if (pod.status().flatMap(PodFacts.Status::node).isEmpty()) {
-            return new HostExam(List.of(
+            return HostExam.ofLog(List.of(
                     explain(pod, pod.status().isEmpty() ? "the pod does not exist" : "the pod is not scheduled")));
         }
         var status = pod.status().orElseThrow();
@@ -80,10 +80,10 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
             lines.add(
                     explain(pod, isSilent ? "its node " + status.node().orElseThrow() + " does not answer" : e.why()));
             if (!isLost && e.kind() == Kind.UNAVAILABLE) {
-                return new HostExam(lines).lacking(Set.of(HostExam.Part.LOG));
+                return HostExam.ofLog(lines).lacking(Set.of(HostExam.Part.LOG));
             }
         }
-        return new HostExam(lines);
+        return HostExam.ofLog(lines);
     }
 
     private static String toLogPath(PodFacts pod, String container) {
@@ -100,7 +100,7 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
     }
 
     private LogLine explain(PodFacts pod, String why) {
-        return new LogLine(
+        return LogLine.parse(
                 clock.now(),
                 LogLine.Source.KUBELET,
                 redaction.redactLine("The log of " + pod.name() + " cannot be read: " + why + "."));
@@ -108,6 +108,6 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
 
     private static LogLine toLine(PodFacts.Event event) {
         var times = event.count() > 1 ? " (" + event.count() + " times)" : "";
-        return new LogLine(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message() + times);
+        return LogLine.parse(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message() + times);
     }
 }

@@ -1,9 +1,11 @@
 package dev.quorate.kubernetes;
 
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.VolumeScripts;
@@ -60,7 +62,7 @@ final class PodObserver {
                 read.containers(),
                 inspector.map(PodInspector::helperImage).orElse(read.shellImage()),
                 allowed.flatMap(access -> hooks.read(access, pod, requests)));
-        var facts = pod.facts().with(repair, unread);
+        var facts = pod.facts().withRepair(repair).withUnread(unread);
         return toFacts(facts, look.filter(VolumeScripts.Seen.class::isInstance).map(VolumeScripts.Seen.class::cast));
     }
 
@@ -99,6 +101,9 @@ final class PodObserver {
                 volume.map(VolumeScripts.Seen::freeBytes).orElse(0L),
                 volume.map(VolumeScripts.Seen::memberBytes).orElse(0L),
                 tag.matches() ? Version.parse(tag.group(1)) : Optional.empty(),
-                List.of());
+                List.of(),
+                Symptoms.NONE,
+                Map.of(),
+                DependentUnits.NONE);
     }
 }

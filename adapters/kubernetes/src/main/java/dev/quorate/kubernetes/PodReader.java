@@ -83,7 +83,7 @@ final class PodReader {
                 .map(one -> one.at("/spec/publishNotReadyAddresses").asBoolean());
         var setFacts = set.toFacts(context, publishesUnready);
         var json = pod.orElse(MissingNode.getInstance());
-        var repair = new PodRepairFacts(
+        var repair = PodRepairFacts.of(
                 Optional.empty(),
                 findUsualImage(json, template, set),
                 template.isHeld() && parser.isHoldSeen(json, events),

@@ -78,7 +78,7 @@ record PodStatusParser(String container, Redactor redaction) {
                         Fields.findName(found.at("/spec/volumeName")),
                         found.path("metadata").hasNonNull("deletionTimestamp"),
                         Fields.findTime(found.at("/metadata/creationTimestamp")).filter(_ -> !takesOverData(found))))
-                .orElseGet(() -> new PodFacts.Claim(name, "", "Missing", Optional.empty(), false));
+                .orElseGet(() -> new PodFacts.Claim(name, "", "Missing", Optional.empty(), false, Optional.empty()));
     }
 
     /// Whether the claim is filled from a snapshot or a clone, or has a volume that its author has named or that was

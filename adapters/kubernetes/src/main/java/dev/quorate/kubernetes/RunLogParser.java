@@ -51,7 +51,7 @@ record RunLogParser(Redactor redaction) {
     private List<LogLine> redact(List<Line> lines) {
         var blocks = new LineRedactor(redaction);
         return lines.stream()
-                .map(line -> new LogLine(line.at(), blocks.redactNext(line.text())))
+                .map(line -> LogLine.ofEtcd(line.at(), blocks.redactNext(line.text())))
                 .toList();
     }
 

@@ -52,7 +52,8 @@ final class PodHostsTest {
                         "peers",
                         Optional.of(true)));
         assertThat(pod.claim())
-                .contains(new PodFacts.Claim("data-etcd-1", "claim-uid", "Bound", Optional.of("disk-2"), false));
+                .contains(new PodFacts.Claim(
+                        "data-etcd-1", "claim-uid", "Bound", Optional.of("disk-2"), false, Optional.empty()));
         assertThat(pod.status().orElseThrow().state()).isEqualTo(new PodFacts.Running(at("10:00:05")));
         assertThat(api.asked)
                 .containsExactlyInAnyOrder(

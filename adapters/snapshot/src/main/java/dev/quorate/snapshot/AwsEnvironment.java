@@ -91,7 +91,8 @@ public final class AwsEnvironment {
             var key = new S3AccessKey(
                     requireVariable("AWS_ACCESS_KEY_ID"),
                     requireVariable("AWS_SECRET_ACCESS_KEY"),
-                    findVariable("AWS_SESSION_TOKEN").orElse(""));
+                    findVariable("AWS_SESSION_TOKEN").orElse(""),
+                    Optional.empty());
             return new CredentialSource.Stored("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", () -> key);
         }
         if (hasVariable(TOKEN_FILE_VAR)) {
@@ -129,7 +130,8 @@ public final class AwsEnvironment {
         return new S3AccessKey(
                 values.getOrDefault("aws_access_key_id", ""),
                 values.getOrDefault("aws_secret_access_key", ""),
-                values.getOrDefault("aws_session_token", ""));
+                values.getOrDefault("aws_session_token", ""),
+                Optional.empty());
     }
 
     private CredentialSource webIdentitySource(String region) throws IOException {

@@ -39,10 +39,6 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
     /// Go ends with the same code for these as for bad data.
     private static final Pattern RESOURCE_ERROR = Pattern.compile("no space left|quota exceeded|too many open files");
 
-    public LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock) {
-        this(home, programs, clock, Path.of("/"));
-    }
-
     /// Removes the copies that a power loss has left. Call it before the first restore test.
     public static void deleteLeftovers(Path home) throws IOException {
         ScratchFolder.deleteRecursively(home);

@@ -6,9 +6,6 @@ import java.util.Optional;
 
 /// What signs a request to S3. `token` is the session token of a temporary key, or empty.
 public record S3AccessKey(String id, String secret, String token, Optional<Instant> expires) {
-    public S3AccessKey(String id, String secret, String token) {
-        this(id, secret, token, Optional.empty());
-    }
 
     S3AccessKey requireValid(String origin) throws IOException {
         if (id.isEmpty() || secret.isEmpty() || !AwsHttpClient.isValidHeader(id + token)) {

@@ -20,7 +20,7 @@ final class Fixtures {
     static Snapshot snapshot(Path file, long revision) throws IOException {
         var sum = Sha256.newDigest();
         sum.update(Files.readAllBytes(file));
-        return new Snapshot(NOON, file.toString(), Files.size(file), Sha256.toHex(sum), revision);
+        return Snapshot.of(NOON, file.toString(), Files.size(file), Sha256.toHex(sum), revision);
     }
 
     static Snapshot random(Path file, int bytes) throws IOException {

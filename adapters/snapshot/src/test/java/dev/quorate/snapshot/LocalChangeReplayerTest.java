@@ -96,7 +96,7 @@ final class LocalChangeReplayerTest {
 
     private int replay(Snapshot base, Supply changes, Path to) throws IOException {
         var machine = new LocalRestoreTester(
-                home.resolve("drills"), new EtcdPrograms(List.of()), new SettableClock(Fixtures.NOON));
+                home.resolve("drills"), new EtcdPrograms(List.of()), new SettableClock(Fixtures.NOON), Path.of("/"));
         return new LocalChangeReplayer(machine)
                 .replay(base, changes, (_, _, content) -> Files.copy(content, to), Cancellation.NEVER);
     }

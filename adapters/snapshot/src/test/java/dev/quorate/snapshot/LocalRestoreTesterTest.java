@@ -99,7 +99,7 @@ final class LocalRestoreTesterTest {
 
     private static LocalRestoreTester drill(Path home, List<Path> programs) {
         return new LocalRestoreTester(
-                home.resolve("drills"), new EtcdPrograms(programs), new SettableClock(Fixtures.NOON));
+                home.resolve("drills"), new EtcdPrograms(programs), new SettableClock(Fixtures.NOON), Path.of("/"));
     }
 
     private LocalRestoreTester drill() {
@@ -126,7 +126,7 @@ final class LocalRestoreTesterTest {
     @Test
     void a_corrupt_alarm_hides_the_keys_and_not_the_hash() throws Exception {
         var alarmed = Fixtures.snapshot(shared.resolve("corrupt.db"), 4)
-                .with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT)));
+                .withAlarms(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT)));
 
         var restored = (RestoreTester.Restored) drill().restore(alarmed, 4, Cancellation.NEVER);
 
@@ -220,7 +220,7 @@ final class LocalRestoreTesterTest {
     @Test
     void reading_finds_a_flipped_bit_and_keys_out_of_order() throws Exception {
         var disordered = altered(shared.resolve("plain.db"), "\0\0\0\0\0\0\0\u0003_", "\0\0\0\0\0\0\0\u0001_");
-        var flipped = new Snapshot(saved.at(), disordered.path(), disordered.bytes(), saved.sha256(), 4);
+        var flipped = Snapshot.of(saved.at(), disordered.path(), disordered.bytes(), saved.sha256(), 4);
 
         assertThat(drill().findDamage(disordered, Cancellation.NEVER).orElseThrow())
                 .contains("out of order");

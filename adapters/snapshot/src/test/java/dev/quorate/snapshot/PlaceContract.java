@@ -48,7 +48,7 @@ abstract class PlaceContract {
         assertThat(place().put(snapshot, Cancellation.NEVER)).isTrue();
 
         assertThat(place().list(Cancellation.NEVER))
-                .containsExactly(new Snapshot(snapshot.at(), "one.db", bytes, snapshot.sha256(), 7));
+                .containsExactly(Snapshot.of(snapshot.at(), "one.db", bytes, snapshot.sha256(), 7));
         try (var back = place().open("one.db", Cancellation.NEVER)) {
             Files.copy(back, home.resolve("back.db"));
         }

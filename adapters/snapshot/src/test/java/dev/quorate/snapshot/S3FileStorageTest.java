@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -53,8 +54,8 @@ final class S3FileStorageTest extends PlaceContract {
     }
 
     private static S3Credentials credentials(String secret) {
-        return new S3Credentials(
-                () -> new CredentialSource.Stored("the test", () -> new S3AccessKey(S3Server.KEY_ID, secret, "")));
+        return new S3Credentials(() -> new CredentialSource.Stored(
+                "the test", () -> new S3AccessKey(S3Server.KEY_ID, secret, "", Optional.empty())));
     }
 
     private EncryptedStorage atBucketHost(String name, boolean isPathStyle, String prefix) throws Exception {

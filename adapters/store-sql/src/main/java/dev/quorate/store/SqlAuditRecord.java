@@ -284,7 +284,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
     /// Returns this record with its outbox and inbox. Disk space is included only if this machine can see it.
     public Store store() {
-        return new Store(this, outbox(), inbox()).with(incidents());
+        return Store.of(this, outbox(), inbox()).withIncidents(incidents());
     }
 
     /// Verifies the whole record against its hashes and against a checkpoint that was kept elsewhere.

@@ -1,6 +1,9 @@
 package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.store.file.PrivateFiles;
 import dev.quorate.store.file.SigningKeyFile;
@@ -98,7 +101,15 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
 
     @Override
     public Store store() {
-        return new Store(this, outbox(), inbox(), new StoreDisk(PrivateFiles.parentOf(file))).with(incidents());
+        return new Store(
+                        this,
+                        outbox(),
+                        inbox(),
+                        new StoreDisk(PrivateFiles.parentOf(file)),
+                        HostOutputSpool.NONE,
+                        RevisionStore.NONE,
+                        IncidentRecord.NONE)
+                .withIncidents(incidents());
     }
 
     /// Blocks until the disk fails a write, and returns the reason. Nothing is written after that, because only

@@ -18,7 +18,7 @@ final class StandbyAuditRecord extends SqlAuditRecord {
 
     @Override
     public Store store() {
-        return new Store(this, outbox(), inbox());
+        return Store.of(this, outbox(), inbox());
     }
 
     @Override

@@ -88,7 +88,7 @@ final class ExpiryTest {
 
     private static IncomingMessage said(String id) {
         return new IncomingMessage(
-                new People.Account("slack", "U1"),
+                People.Account.ofId("slack", "U1"),
                 new Place("slack:C1", id),
                 "status",
                 IncomingMessage.Addressing.ADDRESSED,

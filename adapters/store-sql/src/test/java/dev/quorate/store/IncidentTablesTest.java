@@ -34,24 +34,26 @@ final class IncidentTablesTest {
     private static final RunId RUN = new RunId("20261122-020000-7f3a91c2");
 
     private static final Incident OVER = opened("prod", "over")
-            .with(AT, new IncidentEvent.Diagnosed("prod is degraded.", "", "Say `diagnose`.", "a\n\u0000\ud800"))
-            .with(
+            .append(AT, new IncidentEvent.Diagnosed("prod is degraded.", "", "Say `diagnose`.", "a\n\u0000\ud800"))
+            .append(
                     AT,
                     new IncidentEvent.Assessed(
                             Service.NO_QUORUM,
                             new Quorum(0, 0),
                             List.of(new IncidentFault(
-                                    "disk-full", "10.0.1.2", IncidentFault.Role.CAUSE, "Its disk is full."))))
-            .with(AT, new IncidentEvent.Assessed(Service.SPLIT, new Quorum(0, 0), List.of(), Optional.of(AT)))
-            .with(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
-            .with(AT, new IncidentEvent.Reminded("m2", List.of()))
-            .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""))
-            .with(AT, new IncidentEvent.PlanAsked(RUN, "7f3a91c2", "replace", "alice"))
-            .with(AT, new IncidentEvent.Continued())
-            .with(AT, new IncidentEvent.Repeated(2))
-            .with(AT.plusSeconds(60), new IncidentEvent.Closed(AT, "prod is healthy."));
-    private static final Incident RETURNED =
-            opened("", "returned").with(AT, new IncidentEvent.Closed(AT, "")).with(AT, new IncidentEvent.Returned(AT));
+                                    "disk-full", "10.0.1.2", IncidentFault.Role.CAUSE, "Its disk is full.")),
+                            Optional.empty()))
+            .append(AT, new IncidentEvent.Assessed(Service.SPLIT, new Quorum(0, 0), List.of(), Optional.of(AT)))
+            .append(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
+            .append(AT, new IncidentEvent.Reminded("m2", List.of()))
+            .append(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""))
+            .append(AT, new IncidentEvent.PlanAsked(RUN, "7f3a91c2", "replace", "alice"))
+            .append(AT, new IncidentEvent.Continued())
+            .append(AT, new IncidentEvent.Repeated(2))
+            .append(AT.plusSeconds(60), new IncidentEvent.Closed(AT, "prod is healthy."));
+    private static final Incident RETURNED = opened("", "returned")
+            .append(AT, new IncidentEvent.Closed(AT, ""))
+            .append(AT, new IncidentEvent.Returned(AT));
 
     private static Incident opened(String cluster, String unique) {
         return Incident.of(

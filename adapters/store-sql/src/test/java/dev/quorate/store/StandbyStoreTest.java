@@ -161,7 +161,7 @@ final class StandbyStoreTest {
 
     private static IncomingMessage delivery(String id) {
         return new IncomingMessage(
-                new People.Account("slack", "U024BE7LH"),
+                People.Account.ofId("slack", "U024BE7LH"),
                 PLACE,
                 "status",
                 IncomingMessage.Addressing.ADDRESSED,

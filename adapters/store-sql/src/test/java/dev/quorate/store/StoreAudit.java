@@ -96,7 +96,7 @@ final class StoreAudit {
             return AuditCheckpoint.EMPTY;
         }
         var sealed = written.events().get(events - 1).sealed();
-        return new AuditCheckpoint(sealed.position(), sealed.head());
+        return new AuditCheckpoint(sealed.position(), sealed.head(), "");
     }
 
     private RecordVerification opened(Connection connection, Optional<AuditCheckpoint> witness) throws SQLException {

@@ -67,7 +67,7 @@ public final class Advisor {
                 .toList();
         var holds = urgent.isEmpty() ? Optional.<Cure>empty() : new EmptyPodHolds(seen).advise();
         var held = holds.map(Cure::lines).orElse(List.of());
-        var next = holds.flatMap(this::after).orElse(this);
+        var next = holds.flatMap(this::forecastAfter).orElse(this);
         UnaryOperator<Finding> afterHolds =
                 finding -> next.withWorkingCures(finding.withCures(dropCovered(finding.cures(), held)));
         var first = AdviceOrder.findFirstToCure(
@@ -86,9 +86,9 @@ public final class Advisor {
 
     /// Returns the advisor for the state that follows this work on pods, if that can be foreseen. It reads nothing,
     /// because the cluster is not in that state yet.
-    private Optional<Advisor> after(Cure work) {
+    private Optional<Advisor> forecastAfter(Cure work) {
         return work.podEffect()
-                .flatMap(new WorkForecast(seen)::after)
+                .flatMap(new WorkForecast(seen)::predict)
                 .map(state -> state.equals(seen) ? this : new Advisor(planner.withoutClusterReads(), state));
     }
 
@@ -108,7 +108,7 @@ public final class Advisor {
         var first = keepAcceptedCures(work.subList(0, end), visited);
         var checked = !first.contains(work.get(end - 1))
                 ? List.<Cure>of()
-                : after(work.get(end - 1))
+                : forecastAfter(work.get(end - 1))
                         .map(next -> next.keepWorkingCures(then, visited))
                         .orElseGet(() ->
                                 then.stream().filter(cure -> !asksForPlan(cure)).toList());
@@ -335,7 +335,7 @@ public final class Advisor {
         }
         var next = Optional.of(this);
         for (var cure : work) {
-            next = next.flatMap(advisor -> advisor.after(cure));
+            next = next.flatMap(advisor -> advisor.forecastAfter(cure));
         }
         return next.isEmpty() || next.get().leadsNowhere(refused) ? List.of() : List.of(refused.afterwards());
     }

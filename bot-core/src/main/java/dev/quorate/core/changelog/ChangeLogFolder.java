@@ -289,7 +289,7 @@ public final class ChangeLogFolder {
     /// A file has its name also if the sync of the folder has failed.
     private synchronized void addToIndex(WholePart part) {
         if (has(part.file())) {
-            index = index.map(known -> known.with(part.file(), part.bytes()));
+            index = index.map(known -> known.withFile(part.file(), part.bytes()));
         }
     }
 

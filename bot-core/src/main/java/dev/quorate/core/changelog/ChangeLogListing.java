@@ -62,7 +62,7 @@ public record ChangeLogListing(NavigableMap<ChangeLogFile, Long> sizes, Set<Chan
     }
 
     /// The file replaces its parts. It stays beside a summary that covers it, because only the file is stored.
-    public ChangeLogListing with(ChangeLogFile stored, long bytes) {
+    public ChangeLogListing withFile(ChangeLogFile stored, long bytes) {
         var entries = new TreeMap<>(sizes);
         entries.keySet().removeIf(stored::covers);
         entries.put(stored, bytes);

@@ -10,10 +10,6 @@ import java.util.Set;
 /// - `plansByRevision`: the ids of the bot's own plans, by the revisions that their runs have written
 public record ChangeQuery(KeyPattern keys, Set<ChangeKind> kinds, Map<Long, String> plansByRevision) {
 
-    public ChangeQuery(KeyPattern keys, Set<ChangeKind> kinds) {
-        this(keys, kinds, Map.of());
-    }
-
     ChangeQuery withKeys(KeyPattern other) {
         return new ChangeQuery(other, kinds, plansByRevision);
     }

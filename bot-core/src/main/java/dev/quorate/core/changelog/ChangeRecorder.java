@@ -167,7 +167,7 @@ public final class ChangeRecorder {
         var found = end.stream()
                 .flatMap(file -> deletions.listLargest().stream()
                         .map(one -> new ChangeLogState.Deletion(
-                                file.timeline().cluster(), one.before(), one.last(), one.keys(), one.at())));
+                                file.timeline().cluster(), one.before(), one.last(), one.keys(), one.at(), 0)));
         var completeAt = completeness.map(Completeness::elapsed).orElse(progress.completeAt());
         progress = new Progress(end, completeAt, failure, found.toList());
     }

@@ -94,7 +94,7 @@ public final class MassDeletionFinder {
         }
         return finder.listLargest().stream()
                 .filter(one -> one.last() >= finder.firstShortRevision)
-                .map(one -> new ChangeLogState.Deletion(cluster, one.before(), one.last(), one.keys(), one.at()))
+                .map(one -> new ChangeLogState.Deletion(cluster, one.before(), one.last(), one.keys(), one.at(), 0))
                 .toList();
     }
 

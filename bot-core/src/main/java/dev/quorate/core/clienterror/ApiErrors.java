@@ -19,7 +19,7 @@ final class ApiErrors {
                             "If the error is new, check that the client uses this cluster. `space` shows what fills"
                                     + " the database.")
                     .or("database space exceeded", "etcdserver: no space", "alarm:NOSPACE")
-                    .showing(ClusterFact.NOSPACE_ALARM, SettingFact.QUOTA_BACKEND_BYTES)
+                    .withShownFacts(ClusterFact.NOSPACE_ALARM, SettingFact.QUOTA_BACKEND_BYTES)
                     .causedBy("quota-exceeded", "quota-near"),
             v3(
                             "corrupt cluster",
@@ -29,14 +29,14 @@ final class ApiErrors {
                             "If the error is new, check that the client uses this cluster. If somebody has only"
                                     + " disarmed the alarm, find out which member it named.")
                     .or("alarm:CORRUPT")
-                    .showing(ClusterFact.CORRUPT_ALARM)
+                    .withShownFacts(ClusterFact.CORRUPT_ALARM)
                     .causedBy("data-differs", "corrupt-alarm", "data-inconsistent"),
             v3(
                             "request is too large",
                             SPECIFIC,
                             "One write was larger than max-request-bytes, so etcd refused it. Nothing was written.",
                             "Make the value smaller, or split it over several keys.")
-                    .showing(SettingFact.MAX_REQUEST_BYTES)
+                    .withShownFacts(SettingFact.MAX_REQUEST_BYTES)
                     .orChange("If it must be that large, raise max-request-bytes on every member, to 10 MiB at most."
                             + " Large writes delay all others. Go clients have their own limit of 2 MiB, which"
                             + " kube-apiserver cannot raise."),
@@ -46,7 +46,7 @@ final class ApiErrors {
                             "One transaction had more comparisons or operations than max-txn-ops allows. Nothing was"
                                     + " written.",
                             "Split the transaction, if its parts need not be atomic.")
-                    .showing(SettingFact.MAX_TXN_OPS)
+                    .withShownFacts(SettingFact.MAX_TXN_OPS)
                     .orChange(
                             "Otherwise raise max-txn-ops on every member. Large transactions delay all other writes."),
             v3(
@@ -56,7 +56,7 @@ final class ApiErrors {
                                     + " new writes. No setting changes that limit.",
                             "Have the clients write more slowly, and retry after a pause. Paste the error again while"
                                     + " it happens.")
-                    .showing(ClusterFact.BACKLOG),
+                    .withShownFacts(ClusterFact.BACKLOG),
             // Revisions, watches and leases.
             v3(
                             "mvcc: required revision has been compacted",
@@ -66,7 +66,7 @@ final class ApiErrors {
                             "The client must read the keys again, and watch from the revision of that read. Kubernetes"
                                     + " and Patroni do that by themselves.")
                     .or("required revision has been compacted", "CompactedException", "RevisionCompactedError")
-                    .showing(ClusterFact.REVISIONS, SettingFact.AUTO_COMPACTION_RETENTION),
+                    .withShownFacts(ClusterFact.REVISIONS, SettingFact.AUTO_COMPACTION_RETENTION),
             v3(
                             "mvcc: required revision is a future revision",
                             SPECIFIC,
@@ -75,7 +75,7 @@ final class ApiErrors {
                             "If the cluster was restored, restart its clients, so that they forget the revisions that"
                                     + " they saw.")
                     .or("required revision is a future revision")
-                    .showing(ClusterFact.REVISIONS)
+                    .withShownFacts(ClusterFact.REVISIONS)
                     .causedBy(
                             "revision-went-back",
                             "data-ahead",
@@ -91,7 +91,7 @@ final class ApiErrors {
                             "The client must get a new lease, and write its keys again. If that happens often, look"
                                     + " for pauses of the client or its network, or use a longer TTL.")
                     .or("etcd3.LeaseNotFound", "Our lease disappeared from Etcd")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             v3(
                     "lease already exists",
                     REQUEST,
@@ -150,14 +150,14 @@ final class ApiErrors {
                             SPECIFIC,
                             "A member with the id of the new member is already in the member list.",
                             "Do not add it again. `members` shows the list.")
-                    .showing(ClusterFact.MEMBERS),
+                    .withShownFacts(ClusterFact.MEMBERS),
             v3(
                             "Peer URLs already exists",
                             SPECIFIC,
                             "The member list already has a member with this peer URL, often from an earlier attempt or"
                                     + " an earlier life of the host.",
                             "Check the URL of the new member. Do not remove a healthy member to make room for it.")
-                    .showing(ClusterFact.MEMBERS)
+                    .withShownFacts(ClusterFact.MEMBERS)
                     .causedBy("member-never-started", "member-left-over", "data-wiped"),
             v3(
                             "re-configuration failed due to not enough started members",
@@ -166,7 +166,7 @@ final class ApiErrors {
                                     + " a quorum. Do not switch off strict-reconfig-check: it keeps such a change from"
                                     + " stopping the cluster.",
                             "Start every member that was added, then try again.")
-                    .showing(ClusterFact.MEMBERS, SettingFact.STRICT_RECONFIG_CHECK)
+                    .withShownFacts(ClusterFact.MEMBERS, SettingFact.STRICT_RECONFIG_CHECK)
                     .causedBy("member-never-started", "add-cost-the-quorum"),
             v3(
                             "unhealthy cluster",
@@ -175,7 +175,7 @@ final class ApiErrors {
                                 + " voters for the last 5 seconds. Do not switch off strict-reconfig-check: it keeps"
                                 + " such a change from stopping the cluster.",
                             "Wait until all members have been up for some seconds, then try again.")
-                    .showing(SettingFact.STRICT_RECONFIG_CHECK)
+                    .withShownFacts(SettingFact.STRICT_RECONFIG_CHECK)
                     .causedBy("member-never-started", "member-left-over"),
             v3(
                     "given member URLs are invalid",
@@ -188,33 +188,33 @@ final class ApiErrors {
                             "No member has the id in the request. It may have been removed already, and a replaced"
                                     + " member has a new id.",
                             "Check the id. etcdctl takes it in hexadecimal, but prints it in decimal with `-w json`.")
-                    .showing(ClusterFact.MEMBERS),
+                    .withShownFacts(ClusterFact.MEMBERS),
             v3(
                             "can only promote a learner member",
                             SPECIFIC,
                             "The member that was to be promoted is a voter already.",
                             "Check the id. A voter needs no promotion.")
-                    .showing(ClusterFact.LEARNERS),
+                    .withShownFacts(ClusterFact.LEARNERS),
             v3(
                             "can only promote a learner member which is in sync with leader",
                             SPECIFIC,
                             "The learner has less than 90% of the leader's log, so etcd did not promote it.",
                             "If the learner still exists, wait until it has caught up, and try again.")
-                    .showing(ClusterFact.LEARNERS)
+                    .withShownFacts(ClusterFact.LEARNERS)
                     .causedBy("learner-not-in-sync", "learner-not-promoted", "member-never-started"),
             v3(
                             "too many learner members in cluster",
                             SPECIFIC,
                             "The cluster already had as many learners as it allows, so etcd added no other.",
                             "Add one member at a time, and promote each before you add the next.")
-                    .showing(ClusterFact.LEARNERS, ClusterFact.LEARNER_LIMIT)
+                    .withShownFacts(ClusterFact.LEARNERS, ClusterFact.LEARNER_LIMIT)
                     .causedBy("learner-not-promoted", "learner-not-in-sync", "member-never-started"),
             v3(
                             "rpc not supported for learner",
                             SPECIFIC,
                             "The client called a learner, which serves only its status and serializable reads.",
                             "Give the client only the endpoints of voters.")
-                    .showing(ClusterFact.LEARNERS)
+                    .withShownFacts(ClusterFact.LEARNERS)
                     .causedBy("learner-not-promoted", "learner-not-in-sync"),
             v3(
                             "cluster ID mismatch",
@@ -224,7 +224,7 @@ final class ApiErrors {
                                 + " your keys.",
                             "Look for a former member that still runs with its old data.")
                     .or("cluster ID mismatch")
-                    .showing(ClusterFact.MEMBERS)
+                    .withShownFacts(ClusterFact.MEMBERS)
                     .causedBy("cluster-id-mismatch", "cluster-of-its-own", "split-cluster", "data-before-restore"),
             v3(
                             "not leader",
@@ -232,13 +232,13 @@ final class ApiErrors {
                             "The request went to a follower, and only the leader can serve it, as with `etcdctl"
                                     + " move-leader`.",
                             "Send the request to the leader.")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             v3(
                             "bad leader transferee",
                             SPECIFIC,
                             "The member that was to become the leader is a learner, or is not in the member list.",
                             "Choose a voter, and check its id.")
-                    .showing(ClusterFact.MEMBERS),
+                    .withShownFacts(ClusterFact.MEMBERS),
             // Authentication.
             v3(
                             "invalid auth token",
@@ -248,7 +248,7 @@ final class ApiErrors {
                             "The client must log in again when it gets this error. Restart or upgrade a client that"
                                     + " does not.")
                     .or("invalid auth token")
-                    .showing(SettingFact.AUTH_TOKEN, SettingFact.AUTH_TOKEN_TTL),
+                    .withShownFacts(SettingFact.AUTH_TOKEN, SettingFact.AUTH_TOKEN_TTL),
             v3(
                             "revision of auth store is old",
                             SPECIFIC,
@@ -259,7 +259,7 @@ final class ApiErrors {
                             "AuthOldRevision",
                             "auth: revision in header is old",
                             "Auth token is for old revision of auth store")
-                    .showing(SettingFact.AUTH_TOKEN),
+                    .withShownFacts(SettingFact.AUTH_TOKEN),
             v3(
                             "authentication failed, invalid user ID or password",
                             SPECIFIC,
@@ -267,7 +267,7 @@ final class ApiErrors {
                                     + " passwords of its snapshot.",
                             "Correct the client's user and password. Look for a line break at the end of the password.")
                     .or("etcd3.AuthFailed")
-                    .showing(ClusterFact.USERS),
+                    .withShownFacts(ClusterFact.USERS),
             v3(
                             "user name is empty",
                             SPECIFIC,
@@ -276,7 +276,7 @@ final class ApiErrors {
                             "Give the client a user and a password. With client-cert-auth, the common name of its"
                                     + " certificate is the user, but not through the JSON gateway.")
                     .or("etcd3.UserEmpty")
-                    .showing(SettingFact.CLIENT_CERT_AUTH),
+                    .withShownFacts(SettingFact.CLIENT_CERT_AUTH),
             v3(
                             "permission denied",
                             SPECIFIC,
@@ -286,7 +286,7 @@ final class ApiErrors {
                                     + " grant is for one key, and `*` is no wildcard: use `role grant-permission"
                                     + " --prefix`. Do not switch authentication off.")
                     .or("etcd3.PermissionDenied")
-                    .showing(ClusterFact.USERS),
+                    .withShownFacts(ClusterFact.USERS),
             v3(
                             "authentication is not enabled",
                             REQUEST,
@@ -347,7 +347,7 @@ final class ApiErrors {
                             "The member did not serve the v3 API yet, because the members had not agreed on a cluster"
                                     + " version.",
                             "Try again when all members have started.")
-                    .showing(ClusterFact.VERSIONS)
+                    .withShownFacts(ClusterFact.VERSIONS)
                     .causedBy("no-quorum", "member-never-started"),
             v3(
                             "cluster version not found during downgrade",
@@ -355,7 +355,7 @@ final class ApiErrors {
                             "The members had not agreed on a cluster version yet, so etcd could not check the"
                                     + " downgrade.",
                             "Try again when all members are up.")
-                    .showing(ClusterFact.VERSIONS),
+                    .withShownFacts(ClusterFact.VERSIONS),
             v3(
                     "wrong downgrade target version format",
                     REQUEST,
@@ -366,13 +366,13 @@ final class ApiErrors {
                             SPECIFIC,
                             "etcd can be downgraded only to the minor version right below the cluster's.",
                             "Choose that version as the target, and take a snapshot before you downgrade.")
-                    .showing(ClusterFact.VERSIONS),
+                    .withShownFacts(ClusterFact.VERSIONS),
             v3(
                             "cluster has a downgrade job in progress",
                             SPECIFIC,
                             "A downgrade was enabled earlier, and has not ended.",
                             "Ask whoever began it. It ends when every member runs the older version.")
-                    .showing(ClusterFact.VERSIONS),
+                    .withShownFacts(ClusterFact.VERSIONS),
             v3("no inflight downgrade job", REQUEST, "There was no downgrade to cancel.", "Nothing needs to be done."),
             // Elections and timeouts.
             v3(
@@ -382,46 +382,46 @@ final class ApiErrors {
                                     + " member could not reach a majority.",
                             "An election takes a few seconds, and the client can retry. If the error stays, check that"
                                     + " the client uses this cluster.")
-                    .showing(ClusterFact.LEADER, SettingFact.ELECTION_TIMEOUT),
+                    .withShownFacts(ClusterFact.LEADER, SettingFact.ELECTION_TIMEOUT),
             v3(
                             "leader changed",
                             OUTAGE,
                             "A new leader was elected while a read was waiting.",
                             "The client can repeat the read. One election is normal when a member restarts. Frequent"
                                     + " ones come from a slow disk, CPU or network.")
-                    .showing(ClusterFact.LEADER, SettingFact.HEARTBEAT_INTERVAL, SettingFact.ELECTION_TIMEOUT),
+                    .withShownFacts(ClusterFact.LEADER, SettingFact.HEARTBEAT_INTERVAL, SettingFact.ELECTION_TIMEOUT),
             v3(
                             "server stopped",
                             OUTAGE,
                             "The member was shutting down when the request arrived.",
                             "Give the client the endpoints of all members, so that it can use another one.")
-                    .showing(ClusterFact.ENDPOINTS),
+                    .withShownFacts(ClusterFact.ENDPOINTS),
             v3(
                             "request timed out, possibly due to previous leader failure",
                             OUTAGE,
                             "The leader failed or changed while the request was waiting. A write may have been applied"
                                     + " all the same.",
                             "Read the key before you repeat a write.")
-                    .showing(ClusterFact.LEADER, SettingFact.ELECTION_TIMEOUT),
+                    .withShownFacts(ClusterFact.LEADER, SettingFact.ELECTION_TIMEOUT),
             v3(
                             "request timed out, possibly due to connection lost",
                             OUTAGE,
                             "The member lost its connection to the leader, or to the majority, while the request was"
                                     + " waiting. A write may have been applied all the same.",
                             "Read the key before you repeat a write.")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             v3(
                             "request timed out, waiting for the applied index took too long",
                             OUTAGE,
                             "The member was too far behind in applying its log to serve the request.",
                             "Repeat the request. If that happens often, paste the error again while it happens.")
-                    .showing(ClusterFact.BACKLOG),
+                    .withShownFacts(ClusterFact.BACKLOG),
             v3(
                             "request timed out, leader transfer took too long",
                             OUTAGE,
                             "The chosen member did not become the leader in time.",
                             "Check which member leads before you try again.")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             v3(
                             "request timed out",
                             OUTAGE,
@@ -429,7 +429,7 @@ final class ApiErrors {
                                 + " usual causes are a slow disk and a lost quorum. A write may have been applied all"
                                 + " the same.",
                             "Read the key before you repeat a write.")
-                    .showing(ClusterFact.LEADER, SettingFact.ELECTION_TIMEOUT),
+                    .withShownFacts(ClusterFact.LEADER, SettingFact.ELECTION_TIMEOUT),
             v3(
                             "request canceled",
                             VAGUE,
@@ -437,7 +437,7 @@ final class ApiErrors {
                                     + " applied all the same.",
                             "Check the client's timeout.")
                     .or("etcdserver: request cancelled")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             // The v2 API.
             v2(
                     100,
@@ -495,7 +495,7 @@ final class ApiErrors {
                             SPECIFIC,
                             "The client has no login, or its user may not use this key.",
                             "Correct the client's login or its role. The v2 API has other users than v3.")
-                    .showing(ClusterFact.USERS),
+                    .withShownFacts(ClusterFact.USERS),
             v2(
                             300,
                             "Raft Internal Error",
@@ -504,7 +504,7 @@ final class ApiErrors {
                             "The request did not get through Raft, usually because it timed out. A write may have been"
                                     + " applied all the same.",
                             "Read the key before you repeat a write.")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             v2(
                             301,
                             "During Leader Election",
@@ -512,7 +512,7 @@ final class ApiErrors {
                             OUTAGE,
                             "The request arrived during an election.",
                             "Repeat the request.")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             v2(
                     401,
                     "The event in requested index is outdated and cleared",

@@ -51,7 +51,7 @@ public record ClientError(
         return new ClientError(name, List.of(others), kind, meaning, facts, codes, cure, change);
     }
 
-    ClientError showing(ErrorFact... shown) {
+    ClientError withShownFacts(ErrorFact... shown) {
         return new ClientError(name, signs, kind, meaning, List.of(shown), codes, cure, change);
     }
 

@@ -32,7 +32,7 @@ final class ConnectionErrors {
                                     + " max-request-bytes by more than 512 KiB. If it was a read, the limit is the"
                                     + " client's own.",
                             "Make the value smaller, or split it over several keys.")
-                    .showing(SettingFact.MAX_REQUEST_BYTES)
+                    .withShownFacts(SettingFact.MAX_REQUEST_BYTES)
                     .orChange("If it must be that large, raise max-request-bytes on every member, to 10 MiB at most."
                             + " Large writes delay all others."),
             ClientError.of(
@@ -43,7 +43,7 @@ final class ConnectionErrors {
                             "Make the value smaller. Otherwise both the client's MaxCallSendMsgSize and etcd's"
                                     + " max-request-bytes must allow it. kube-apiserver has no flag for its limit.")
                     .or("Sent message larger than max")
-                    .showing(SettingFact.MAX_REQUEST_BYTES),
+                    .withShownFacts(SettingFact.MAX_REQUEST_BYTES),
             ClientError.of(
                             "too_many_pings",
                             SPECIFIC,
@@ -52,7 +52,7 @@ final class ConnectionErrors {
                             "Set the client's keepalive time above etcd's grpc-keepalive-min-time, and switch off its"
                                     + " pings without a stream.")
                     .or("ENHANCE_YOUR_CALM")
-                    .showing(SettingFact.GRPC_KEEPALIVE_MIN_TIME),
+                    .withShownFacts(SettingFact.GRPC_KEEPALIVE_MIN_TIME),
             ClientError.of(
                             "too many open files",
                             SPECIFIC,
@@ -60,7 +60,7 @@ final class ConnectionErrors {
                                     + " That can be etcd or a client.",
                             "Look for a client that opens connections and never closes them. If the number is"
                                     + " legitimate, raise LimitNOFILE in the unit of the process that logged it.")
-                    .showing(ClusterFact.OPEN_FILES)
+                    .withShownFacts(ClusterFact.OPEN_FILES)
                     .causedBy("too-many-open-files"),
             // TLS.
             ClientError.of(
@@ -78,7 +78,7 @@ final class ConnectionErrors {
                             "CertificateExpiredException",
                             "SSL certificate problem: certificate has expired",
                             "fatal alert: certificate_expired")
-                    .showing(ClusterFact.CERTIFICATE_END)
+                    .withShownFacts(ClusterFact.CERTIFICATE_END)
                     .causedBy(
                             "certificate-expired",
                             "certificate-not-yet-valid",
@@ -95,7 +95,7 @@ final class ConnectionErrors {
                             "PKIX path building failed",
                             "certificate verify failed: self-signed certificate",
                             "SSL certificate problem: self-signed certificate")
-                    .showing(ClusterFact.CERTIFICATE_ISSUER)
+                    .withShownFacts(ClusterFact.CERTIFICATE_ISSUER)
                     .causedBy("certificate-wrong-authority", "certificate-ca-not-read", "certificate-not-reloaded"),
             ClientError.of(
                             "x509: certificate is valid for other names",
@@ -113,7 +113,7 @@ final class ConnectionErrors {
                             "No subject alternative names matching",
                             "No subject alternative DNS name matching",
                             "no alternative certificate subject name matches")
-                    .showing(ClusterFact.CERTIFICATE_NAMES)
+                    .withShownFacts(ClusterFact.CERTIFICATE_NAMES)
                     .causedBy("certificate-wrong-names"),
             ClientError.of(
                             "x509: certificate specifies an incompatible key usage",
@@ -133,7 +133,7 @@ final class ConnectionErrors {
                             "alert certificate required",
                             "fatal alert: certificate_required",
                             "tls: client didn't provide a certificate")
-                    .showing(SettingFact.CLIENT_CERT_AUTH, SettingFact.TRUSTED_CA_FILE),
+                    .withShownFacts(SettingFact.CLIENT_CERT_AUTH, SettingFact.TRUSTED_CA_FILE),
             ClientError.of(
                             "tls: bad certificate",
                             SPECIFIC,
@@ -147,7 +147,7 @@ final class ConnectionErrors {
                             "fatal alert: bad_certificate",
                             "tls: unknown certificate authority",
                             "alert unknown ca")
-                    .showing(SettingFact.TRUSTED_CA_FILE, ClusterFact.CERTIFICATE_END)
+                    .withShownFacts(SettingFact.TRUSTED_CA_FILE, ClusterFact.CERTIFICATE_END)
                     .causedBy(
                             "certificate-expired",
                             "certificate-refused",
@@ -168,7 +168,7 @@ final class ConnectionErrors {
                             "wrong version number & SSL",
                             "not an SSL/TLS record",
                             "tls: oversized record received")
-                    .showing(ClusterFact.ENDPOINTS)
+                    .withShownFacts(ClusterFact.ENDPOINTS)
                     .causedBy("peer-scheme-differs", "client-url-wrong"),
             // HTTP.
             ClientError.of(
@@ -182,7 +182,7 @@ final class ConnectionErrors {
                     .onlyAs(
                             "404 page not found & /v2",
                             "response is invalid json. The endpoint is probably not valid etcd cluster endpoint")
-                    .showing(ClusterFact.VERSIONS),
+                    .withShownFacts(ClusterFact.VERSIONS),
             ClientError.of(
                             "404 page not found",
                             SPECIFIC,
@@ -191,7 +191,7 @@ final class ConnectionErrors {
                             "Check the client's port and path. Since etcd 3.4, the path begins with /v3, and /v3alpha"
                                 + " is gone. The v2 API, which Patroni uses with `etcd:` instead of `etcd3:`, is off"
                                 + " by default since 3.4.")
-                    .showing(ClusterFact.GATEWAY, ClusterFact.ENDPOINTS)
+                    .withShownFacts(ClusterFact.GATEWAY, ClusterFact.ENDPOINTS)
                     .causedBy("gateway-off"),
             // The network.
             ClientError.of(
@@ -205,7 +205,7 @@ final class ConnectionErrors {
                             "Temporary failure in name resolution",
                             "UnknownHostException",
                             "Could not resolve host")
-                    .showing(ClusterFact.ENDPOINTS)
+                    .withShownFacts(ClusterFact.ENDPOINTS)
                     .causedBy("peer-name-unresolved", "client-url-wrong"),
             ClientError.of(
                             "connection refused",
@@ -214,7 +214,7 @@ final class ConnectionErrors {
                             "Compare the client's endpoints with those addresses. Without `--endpoints`, etcdctl calls"
                                     + " 127.0.0.1:2379.")
                     .or("ECONNREFUSED")
-                    .showing(ClusterFact.DIALED, ClusterFact.ENDPOINTS, SettingFact.LISTEN_CLIENT_URLS)
+                    .withShownFacts(ClusterFact.DIALED, ClusterFact.ENDPOINTS, SettingFact.LISTEN_CLIENT_URLS)
                     .causedBy(
                             "client-url-wrong",
                             "new-connections-fail",
@@ -235,7 +235,7 @@ final class ConnectionErrors {
                             "ConnectTimeoutError",
                             "connect: connection timed out",
                             "network is unreachable")
-                    .showing(ClusterFact.DIALED, ClusterFact.ENDPOINTS)
+                    .withShownFacts(ClusterFact.DIALED, ClusterFact.ENDPOINTS)
                     .causedBy(
                             "client-url-wrong",
                             "new-connections-fail",
@@ -257,7 +257,7 @@ final class ConnectionErrors {
                             "connection reset by peer & error reading server preface",
                             "connection reset by peer & authentication handshake failed",
                             "connection closed before server preface received")
-                    .showing(ClusterFact.ENDPOINTS, SettingFact.CLIENT_CERT_AUTH)
+                    .withShownFacts(ClusterFact.ENDPOINTS, SettingFact.CLIENT_CERT_AUTH)
                     .causedBy("certificate-unusable", "new-connections-fail", "too-many-open-files"),
             ClientError.of(
                             "connection reset by peer",
@@ -271,7 +271,7 @@ final class ConnectionErrors {
                             "error reading from server: EOF",
                             "received prior goaway",
                             "keepalive ping failed to receive ACK")
-                    .showing(ClusterFact.ENDPOINTS),
+                    .withShownFacts(ClusterFact.ENDPOINTS),
             ClientError.of(
                             "context deadline exceeded",
                             VAGUE,
@@ -286,7 +286,7 @@ final class ConnectionErrors {
                             "ReadTimeoutError",
                             "i/o timeout",
                             "Client.Timeout exceeded")
-                    .showing(ClusterFact.LEADER, ClusterFact.ENDPOINTS)
+                    .withShownFacts(ClusterFact.LEADER, ClusterFact.ENDPOINTS)
                     .causedBy(
                             "new-connections-fail",
                             "certificate-expired",

@@ -35,7 +35,7 @@ final class WrapperErrors {
                             "The resourceVersion for the provided watch is too old",
                             "The resourceVersion for the provided list is too old",
                             "The provided continue parameter is too old")
-                    .showing(ClusterFact.REVISIONS),
+                    .withShownFacts(ClusterFact.REVISIONS),
             ClientError.of(
                             "Too large resource version",
                             SPECIFIC,
@@ -43,7 +43,7 @@ final class WrapperErrors {
                                     + " lags, or etcd was restored to an older state.",
                             "If the error stays, restart that client. After a restore, restart each kube-apiserver,"
                                     + " the controllers and the kubelets.")
-                    .showing(ClusterFact.REVISIONS)
+                    .withShownFacts(ClusterFact.REVISIONS)
                     .causedBy(
                             "revision-went-back",
                             "data-ahead",
@@ -83,7 +83,7 @@ final class WrapperErrors {
                             "The health check of kube-apiserver got no answer from etcd in time.",
                             "Read kube-apiserver's log, and paste its error about etcd.")
                     .or("etcd-readiness failed: reason withheld")
-                    .showing(ClusterFact.LEADER)
+                    .withShownFacts(ClusterFact.LEADER)
                     .causedBy("certificate-expired", "new-connections-fail"),
             ClientError.of(
                             "Timeout: request did not complete within",
@@ -92,7 +92,7 @@ final class WrapperErrors {
                                     + " admission webhook. A write may have been applied all the same.",
                             "Read kube-apiserver's log for the time of the request.")
                     .or("the server was unable to return a response in the time allotted")
-                    .showing(ClusterFact.LEADER),
+                    .withShownFacts(ClusterFact.LEADER),
             ClientError.of(
                             "CommonName of client sending a request against gateway",
                             SPECIFIC,
@@ -100,7 +100,7 @@ final class WrapperErrors {
                                     + " has a common name. Patroni and curl use the gateway, and etcdctl does not.",
                             "Give this client a certificate without a common name, and the name and password of an"
                                     + " etcd user.")
-                    .showing(SettingFact.CLIENT_CERT_AUTH),
+                    .withShownFacts(SettingFact.CLIENT_CERT_AUTH),
             ClientError.of(
                             "Host header was unrecognized",
                             SPECIFIC,
@@ -124,7 +124,7 @@ final class WrapperErrors {
                             "Failed to get list of machines",
                             "failed to update leader lock",
                             "waiting on etcd & INFO")
-                    .showing(ClusterFact.ENDPOINTS)
+                    .withShownFacts(ClusterFact.ENDPOINTS)
                     .causedBy(
                             "client-url-wrong",
                             "gateway-off",
@@ -151,7 +151,7 @@ final class WrapperErrors {
                                     + " delays cause an election.",
                             "A rare line is harmless. Otherwise look for other work on the leader's disk and CPU at"
                                     + " that time.")
-                    .showing(ClusterFact.LEADER, SettingFact.HEARTBEAT_INTERVAL),
+                    .withShownFacts(ClusterFact.LEADER, SettingFact.HEARTBEAT_INTERVAL),
             ClientError.of(
                             "apply request took too long",
                             VAGUE,

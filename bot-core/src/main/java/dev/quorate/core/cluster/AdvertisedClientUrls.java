@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What members advertise to clients. etcd checks none of it, and the bot never dials it.
@@ -37,7 +38,7 @@ public record AdvertisedClientUrls(ClusterState seen) {
                     var own = findOwnUrls(member, members);
                     return own.equals(member.clientUrls())
                             ? member
-                            : new Member(member.id(), member.name(), member.peerUrls(), own, member.learner());
+                            : member.withClientUrls(own).withLabel(Optional.empty());
                 })
                 .toList();
         return seen.addLabels(located);

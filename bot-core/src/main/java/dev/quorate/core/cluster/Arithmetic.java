@@ -59,11 +59,11 @@ public record Arithmetic(List<Seat> seats) {
     /// Returns the quorum at the worst moment of the change. A removed member votes until it leaves the list, and the
     /// list shrinks at that instant. So it is enough to compare before and after.
     public Quorum during(Change change) {
-        var after = after(change).quorum();
+        var after = apply(change).quorum();
         return change instanceof Change.RemoveMember ? pickWorse(after, quorum()) : pickWorse(quorum(), after);
     }
 
-    public Arithmetic after(Change change) {
+    public Arithmetic apply(Change change) {
         return switch (change) {
             case Change.None _, Change.MoveLeader _ -> this;
             case Change.Stop(var id) -> mapSeats(seat -> seat.id().equals(id) ? seat.withHealth(false) : seat);

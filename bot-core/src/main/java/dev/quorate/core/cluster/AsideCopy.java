@@ -10,16 +10,12 @@ import java.util.Optional;
 /// - `isLogRead`: whether the bot has tried to read its write-ahead log, which it does only before a card
 public record AsideCopy(
         Address host, String path, long revision, boolean stranded, Optional<DatabaseEnd> database, boolean isLogRead) {
-    public AsideCopy(Address host, String path, DatabaseEnd database) {
-        this(host, path, database.revision(), false, Optional.of(database), false);
+    public static AsideCopy of(Address host, String path, DatabaseEnd database) {
+        return new AsideCopy(host, path, database.revision(), false, Optional.of(database), false);
     }
 
-    public AsideCopy(Address host, String path, long revision, boolean stranded) {
-        this(host, path, revision, stranded, Optional.empty(), false);
-    }
-
-    public AsideCopy(Address host, String path, long revision) {
-        this(host, path, revision, false);
+    public static AsideCopy of(Address host, String path, long revision) {
+        return new AsideCopy(host, path, revision, false, Optional.empty(), false);
     }
 
     /// `owner` is empty if etcd could not start from that log.

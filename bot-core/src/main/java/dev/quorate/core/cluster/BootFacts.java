@@ -20,12 +20,6 @@ public record BootFacts(List<LogLine> failures, List<Mount> mounts, boolean isKu
 
     /// `since` is by the host's clock.
     public record Mount(String mountPoint, Instant since, MountAtBoot atBoot) {
-        public Mount(String mountPoint, Instant since, boolean isConfigured) {
-            this(
-                    mountPoint,
-                    since,
-                    MountAtBoot.of(isConfigured ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY));
-        }
 
         /// Whether a boot mounts the same disk there again.
         public boolean isConfigured() {

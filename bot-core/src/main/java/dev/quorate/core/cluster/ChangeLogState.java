@@ -137,12 +137,8 @@ public record ChangeLogState(
     public record Deletion(ClusterId cluster, long before, long last, long keys, Instant at, long undoneUntil) {
         public static final long STILL_UNDONE = Long.MAX_VALUE;
 
-        public Deletion(ClusterId cluster, long before, long last, long keys, Instant at) {
-            this(cluster, before, last, keys, at, 0);
-        }
-
         boolean isInBulk() {
-            return new KeyCount(before, keys).fellInBulkTo(new KeyCount(last, 0));
+            return KeyCount.of(before, keys).fellInBulkTo(KeyCount.of(last, 0));
         }
     }
 

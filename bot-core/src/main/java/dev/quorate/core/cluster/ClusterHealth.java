@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 public sealed interface ClusterHealth {
     /// A linearizable read shows one cluster id, one member list and one leader. `agreeing` holds the voters proven to
     /// have the same data, if they are a majority of all voters. It is empty if hashes were not compared.
+    @Copyable
     record Clear(
             ClusterId id,
             List<Member> members,
@@ -22,17 +23,7 @@ public sealed interface ClusterHealth {
             List<Alarm> alarms,
             SortedMap<MemberId, Health> health,
             Set<MemberId> agreeing)
-            implements ClusterHealth {
-        public Clear(
-                ClusterId id,
-                List<Member> members,
-                MemberId leader,
-                long term,
-                long revision,
-                List<Alarm> alarms,
-                SortedMap<MemberId, Health> health) {
-            this(id, members, leader, term, revision, alarms, health, Set.of());
-        }
+            implements ClusterHealth, ClusterHealthClearBuilder.With {
 
         public Clear {
             agreeing = Set.copyOf(agreeing);
@@ -63,18 +54,13 @@ public sealed interface ClusterHealth {
                     .findFirst();
         }
 
-        /// Returns a copy with this member as the leader.
-        public Clear ledBy(MemberId other) {
-            return new Clear(id, members, other, term, revision, alarms, health, agreeing);
-        }
-
         /// Returns a copy without this member.
         public Clear without(MemberId gone) {
             var rest = new TreeMap<>(health);
             rest.remove(gone);
             var others =
                     members.stream().filter(member -> !member.id().equals(gone)).toList();
-            return new Clear(id, others, leader, term, revision, alarms, rest, agreeing);
+            return withMembers(others).withHealth(rest);
         }
 
         /// Returns a copy without CORRUPT alarms.
@@ -85,7 +71,7 @@ public sealed interface ClusterHealth {
         /// Returns a copy without the alarms of this kind.
         public Clear disarmed(Alarm.Kind kind) {
             var others = alarms.stream().filter(alarm -> alarm.kind() != kind).toList();
-            return new Clear(id, members, leader, term, revision, others, health, agreeing);
+            return withAlarms(others);
         }
 
         /// Whether the alarm NOSPACE is raised.
@@ -202,7 +188,8 @@ public sealed interface ClusterHealth {
                 .mapToLong(view -> ((EndpointView.Current) view.reading()).revision())
                 .max()
                 .orElse(0);
-        var clear = new Clear(newest.status().clusterId(), members, leader, term, revision, reading.alarms(), health);
+        var clear = new Clear(
+                newest.status().clusterId(), members, leader, term, revision, reading.alarms(), health, Set.of());
         if (state.hashes().isEmpty()) {
             return clear;
         }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// data hashes, if they were requested. `before` is how far the data went in an earlier observation, `lineage` what
 /// else is known of its past. `aside` holds the data that lies set aside, if it was read, and `exam` what was read
 /// to find causes.
+@Copyable
 public record ClusterState(
         ClusterName name,
         Instant at,
@@ -27,60 +28,27 @@ public record ClusterState(
         Lineage lineage,
         List<AsideCopy> aside,
         Examination exam,
-        SnapshotScheduleState schedule) {
-    public ClusterState(
-            ClusterName name,
-            Instant at,
-            List<EndpointView> endpoints,
-            List<HostView> hosts,
-            List<Snapshot> snapshots,
-            Map<MemberId, DataHash> hashes,
-            Optional<Sighting> before,
-            Lineage lineage,
-            List<AsideCopy> aside,
-            Examination exam) {
-        this(
-                name,
-                at,
-                endpoints,
-                hosts,
-                snapshots,
-                hashes,
-                before,
-                lineage,
-                aside,
-                exam,
-                SnapshotScheduleState.UNKNOWN);
-    }
+        SnapshotScheduleState schedule)
+        implements ClusterStateBuilder.With {
 
-    public ClusterState(
-            ClusterName name,
-            Instant at,
-            List<EndpointView> endpoints,
-            List<HostView> hosts,
-            List<Snapshot> snapshots,
-            Map<MemberId, DataHash> hashes,
-            Optional<Sighting> before) {
-        this(name, at, endpoints, hosts, snapshots, hashes, before, Lineage.UNKNOWN, List.of(), Examination.NONE);
-    }
-
-    public ClusterState(
-            ClusterName name,
-            Instant at,
-            List<EndpointView> endpoints,
-            List<HostView> hosts,
-            List<Snapshot> snapshots,
-            Map<MemberId, DataHash> hashes) {
-        this(name, at, endpoints, hosts, snapshots, hashes, Optional.empty());
-    }
-
-    public ClusterState(
+    public static ClusterState of(
             ClusterName name,
             Instant at,
             List<EndpointView> endpoints,
             List<HostView> hosts,
             List<Snapshot> snapshots) {
-        this(name, at, endpoints, hosts, snapshots, Map.of());
+        return new ClusterState(
+                name,
+                at,
+                endpoints,
+                hosts,
+                snapshots,
+                Map.of(),
+                Optional.empty(),
+                Lineage.UNKNOWN,
+                List.of(),
+                Examination.NONE,
+                SnapshotScheduleState.UNKNOWN);
     }
 
     public ClusterState {
@@ -157,7 +125,7 @@ public record ClusterState(
 
     /// Returns the observation as if no etcd answered on these hosts.
     public ClusterState withoutEndpointsOn(Collection<Address> absent) {
-        return with(endpoints.stream()
+        return withEndpoints(endpoints.stream()
                 .filter(view -> !absent.contains(nameOf(view)))
                 .toList());
     }
@@ -415,28 +383,11 @@ public record ClusterState(
     }
 
     /// Returns a copy with a newer view of one host.
-    public ClusterState with(HostView later) {
+    public ClusterState replaceHost(HostView later) {
         var views = hosts.stream()
                 .map(old -> old.address().equals(later.address()) ? later : old)
                 .toList();
-        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage, aside, exam, schedule);
-    }
-
-    /// Returns a copy with the hashes that these members reported.
-    public ClusterState with(Map<MemberId, DataHash> told) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage, aside, exam, schedule);
-    }
-
-    public ClusterState with(Optional<Sighting> earlier) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage, aside, exam, schedule);
-    }
-
-    public ClusterState beside(List<AsideCopy> found) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found, exam, schedule);
-    }
-
-    public ClusterState withSnapshots(List<Snapshot> listed) {
-        return new ClusterState(name, at, endpoints, hosts, listed, hashes, before, lineage, aside, exam, schedule);
+        return withHosts(views);
     }
 
     /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
@@ -482,23 +433,6 @@ public record ClusterState(
                         clusterIdOn(other).filter(theirs -> !theirs.equals(id)).isPresent())
                 .anyMatch(other -> !holdsUnusedRestore(other) && !seemsRetired(other));
         return (hasRival || !lineage.accepts(id)) && health() instanceof ClusterHealth.NoQuorum;
-    }
-
-    public ClusterState with(Lineage known) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside, exam, schedule);
-    }
-
-    /// Returns a copy with newer views of the endpoints.
-    public ClusterState with(List<EndpointView> later) {
-        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage, aside, exam, schedule);
-    }
-
-    public ClusterState with(Examination done) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, done, schedule);
-    }
-
-    public ClusterState with(SnapshotScheduleState known) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, exam, known);
     }
 
     public Fingerprint fingerprint() {

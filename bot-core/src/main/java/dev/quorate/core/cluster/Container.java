@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 /// - `unread`: environment files that could not be read
 /// - `template`: a pod's manifest without the probes that kill it, and with a quoted `COMMAND` as its command
 /// - `rivals`: the other files in kubelet's folder that would start an etcd in the place of this pod
+@Copyable
 public record Container(
         String engine,
         String image,
@@ -23,7 +24,8 @@ public record Container(
         SortedMap<String, String> mounts,
         List<String> unread,
         String template,
-        List<Rival> rivals) {
+        List<Rival> rivals)
+        implements ContainerBuilder.With {
     public static final String KUBELET = "kubelet.service";
     public static final String MANIFESTS = "/etc/kubernetes/manifests";
     public static final String MANIFEST = MANIFESTS + "/etcd.yaml";
@@ -52,18 +54,6 @@ public record Container(
         rivals = List.copyOf(rivals);
     }
 
-    /// Creates a container without rivals.
-    public Container(
-            String engine,
-            String image,
-            List<String> command,
-            SortedMap<String, String> environment,
-            SortedMap<String, String> mounts,
-            List<String> unread,
-            String template) {
-        this(engine, image, command, environment, mounts, unread, template, List.of());
-    }
-
     /// A manifest of the same pod, or of another etcd on its data or ports. kubelet reads every file whose name begins
     /// with no dot, and of two for one pod either may win.
     ///
@@ -77,10 +67,6 @@ public record Container(
         public boolean canBeMoved() {
             return name().matches("[^\\p{C}\\x{fffd}]{1,200}");
         }
-    }
-
-    public Container with(List<Rival> found) {
-        return new Container(engine, image, command, environment, mounts, unread, template, found);
     }
 
     /// kubelet is the unit of a static pod: it is what a plan stops, masks and starts. Changing the manifest would

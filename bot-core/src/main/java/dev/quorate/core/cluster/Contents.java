@@ -5,21 +5,16 @@ import java.util.Set;
 
 /// What is known of the keys that a member holds, and of its followers. Each part is empty if it was not asked for or
 /// not told.
+@Copyable
 public record Contents(
         Optional<Boolean> kubernetes,
         Optional<Usage> usage,
         Optional<KeyHistory> keys,
         Optional<Clients> clients,
-        Optional<Followers> followers) {
-    public static final Contents UNKNOWN = new Contents(Optional.empty(), Optional.empty());
-
-    public Contents(Optional<Boolean> kubernetes, Optional<Usage> usage) {
-        this(kubernetes, usage, Optional.empty());
-    }
-
-    public Contents(Optional<Boolean> kubernetes, Optional<Usage> usage, Optional<KeyHistory> keys) {
-        this(kubernetes, usage, keys, Optional.empty(), Optional.empty());
-    }
+        Optional<Followers> followers)
+        implements ContentsBuilder.With {
+    public static final Contents UNKNOWN =
+            new Contents(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /// What Raft on a leader says of the members, itself included.
     ///
@@ -34,7 +29,7 @@ public record Contents(
     }
 
     public Contents withFollowers(Followers read) {
-        return new Contents(kubernetes, usage, keys, clients, Optional.of(read));
+        return withFollowers(Optional.of(read));
     }
 
     /// Takes from a later reading what that has found.

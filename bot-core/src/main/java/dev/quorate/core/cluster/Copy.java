@@ -27,18 +27,10 @@ public record Copy(
         Timeline timeline,
         DataPresence presence) {
 
-    public Copy(
-            Source source,
-            Optional<ClusterId> cluster,
-            DataExtent extent,
-            Optional<LogEnd> end,
-            Lineage lineage,
-            Timeline timeline) {
-        this(source, cluster, extent, end, lineage, timeline, DataPresence.ofDatabase(extent.revision()));
-    }
-
-    public Copy(Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
-        this(source, cluster, extent, end, lineage, Timeline.UNKNOWN);
+    public static Copy unplaced(
+            Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
+        return new Copy(
+                source, cluster, extent, end, lineage, Timeline.UNKNOWN, DataPresence.ofDatabase(extent.revision()));
     }
 
     /// On which side of an open [HistoryBreak] a copy is.
@@ -89,15 +81,15 @@ public record Copy(
         var source = data.end().isPresent() ? Source.LOG : Source.DATABASE;
         var cluster = data.wal().map(HostView.WalIdentity::cluster);
         return DataExtent.of(data)
-                .map(extent -> new Copy(source, cluster, extent, data.end(), lineage)
-                        .with(DataPresence.of(data))
+                .map(extent -> Copy.unplaced(source, cluster, extent, data.end(), lineage)
+                        .withPresence(DataPresence.of(data))
                         .placed(open -> open.locate(data)));
     }
 
     public static Copy of(EndpointView.Status status, Lineage lineage) {
         var cluster = Optional.of(status.clusterId());
-        return new Copy(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage)
-                .with(DataPresence.of(status))
+        return Copy.unplaced(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage)
+                .withPresence(DataPresence.of(status))
                 .placed(open -> open.locate(status));
     }
 
@@ -109,8 +101,8 @@ public record Copy(
                 .orElse(0);
         var source = committed > 0 ? Source.STATUS : Source.REVISION;
         var extent = new DataExtent(health.revision(), health.revision(), 0, committed);
-        return new Copy(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage())
-                .with(DataPresence.of(health, seen))
+        return Copy.unplaced(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage())
+                .withPresence(DataPresence.of(health, seen))
                 .placed(_ -> Timeline.CURRENT);
     }
 
@@ -123,13 +115,13 @@ public record Copy(
     public static Copy of(AsideCopy aside, Lineage lineage) {
         var v2 = lineage.v2().hasKeys() ? DataPresence.UNKNOWN : DataPresence.NONE;
         return atRevision(lineage.clusterSetAsideIn(aside.path()), aside.revision(), lineage)
-                .with(DataPresence.ofDatabase(aside.revision()).or(v2))
+                .withPresence(DataPresence.ofDatabase(aside.revision()).or(v2))
                 .placed(open -> aside.database().map(open::locate).orElse(Timeline.UNKNOWN));
     }
 
     public static Copy of(Sighting sighting, Lineage lineage) {
         return atRevision(Optional.of(sighting.cluster()), sighting.revision(), lineage)
-                .with(DataPresence.of(sighting.revision(), lineage.v2()))
+                .withPresence(DataPresence.of(sighting.revision(), lineage.v2()))
                 .placed(open -> open.lost().equals(sighting) ? Timeline.LOST : Timeline.UNKNOWN);
     }
 
@@ -141,7 +133,7 @@ public record Copy(
         return new Copy(source, cluster, extent, end, lineage, side, presence);
     }
 
-    private Copy with(DataPresence found) {
+    private Copy withPresence(DataPresence found) {
         return new Copy(source, cluster, extent, end, lineage, timeline, found);
     }
 
@@ -151,13 +143,14 @@ public record Copy(
     }
 
     public static Copy atRevision(Optional<ClusterId> cluster, long revision, Lineage lineage) {
-        return new Copy(Source.REVISION, cluster, new DataExtent(revision, revision, 0, 0), Optional.empty(), lineage);
+        return Copy.unplaced(
+                Source.REVISION, cluster, new DataExtent(revision, revision, 0, 0), Optional.empty(), lineage);
     }
 
     /// Data of which only the cluster id is known.
     public static Copy unread(ClusterId cluster, Lineage lineage) {
         var unknown = new DataExtent(0, Long.MAX_VALUE, 0, 0);
-        return new Copy(Source.REVISION, Optional.of(cluster), unknown, Optional.empty(), lineage);
+        return Copy.unplaced(Source.REVISION, Optional.of(cluster), unknown, Optional.empty(), lineage);
     }
 
     /// Sorts by the number of copies that are ahead, which is an order even where some pairs cannot be compared. Items

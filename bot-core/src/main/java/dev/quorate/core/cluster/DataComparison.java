@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 public sealed interface DataComparison {
     /// No difference was seen. If hashes were not compared, `unhashed` says why.
     record Equal(int members, long revision, Optional<String> unhashed, boolean hasV2Keys) implements DataComparison {
-        public Equal(int members, long revision, Optional<String> unhashed) {
-            this(members, revision, unhashed, false);
-        }
 
         /// Whether the hashes of several members were compared.
         public boolean isProven() {
@@ -41,9 +38,6 @@ public sealed interface DataComparison {
     /// - `isAfterBreak`: whether the cluster is known to have lost data
     record Different(List<Group> groups, int voters, Map<MemberId, OwnKeys> ownKeys, boolean isAfterBreak)
             implements DataComparison {
-        public Different(List<Group> groups, int voters) {
-            this(groups, voters, Map.of(), false);
-        }
 
         public Different {
             ownKeys = Map.copyOf(ownKeys);
@@ -216,7 +210,7 @@ public sealed interface DataComparison {
                             || all.stream().anyMatch(one -> one.v2().mayHaveKeys()));
         }
         var groups = byRevision.stream().flatMap(group -> splitByHash(group).stream());
-        return new Different(groups.toList(), voters);
+        return new Different(groups.toList(), voters, Map.of(), false);
     }
 
     /// Divides members of one revision further, if each has reported a hash.
@@ -252,7 +246,7 @@ public sealed interface DataComparison {
         var groups = groupByHash(all, hashed);
         return groups.size() == 1
                 ? new Equal(all.size(), hashed.getFirst().revision(), Optional.empty(), hasV2Keys)
-                : new Different(groups, voters);
+                : new Different(groups, voters, Map.of(), false);
     }
 
     private static List<DataHash.Hashed> collectHashes(List<MemberData> all) {

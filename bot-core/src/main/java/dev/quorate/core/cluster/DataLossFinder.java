@@ -47,7 +47,7 @@ final class DataLossFinder {
     /// Returns the snapshot with the hold that was found for it, if any.
     Snapshot withHold(Snapshot one) {
         var held = heldByName.get(one.fileName());
-        return held == null ? one : one.with(one.provenance().fillGapsFrom(held.provenance()));
+        return held == null ? one : one.withProvenance(one.provenance().fillGapsFrom(held.provenance()));
     }
 
     /// The file names of those that stay until the number of keys has recovered. A peak stays for good if some
@@ -92,7 +92,7 @@ final class DataLossFinder {
         }
         if (held.isPresent()) {
             if (known.purpose() != Provenance.Purpose.BEFORE_RESTORE) {
-                heldByName.put(before.fileName(), before.with(known.fillGapsFrom(held.get())));
+                heldByName.put(before.fileName(), before.withProvenance(known.fillGapsFrom(held.get())));
             }
             endTrend();
             lossesSinceBreak.clear();
@@ -143,7 +143,7 @@ final class DataLossFinder {
 
     private void holdSnapshot(Snapshot one, String why, Provenance.KeysLost lost) {
         if (one.provenance().held().isEmpty()) {
-            heldByName.put(one.fileName(), one.with(one.provenance().heldBecause(why, Optional.of(lost))));
+            heldByName.put(one.fileName(), one.withProvenance(one.provenance().heldBecause(why, Optional.of(lost))));
         }
     }
 

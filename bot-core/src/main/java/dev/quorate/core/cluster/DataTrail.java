@@ -19,24 +19,23 @@ import java.util.stream.Stream;
 /// - `predecessors`: for each such id, the earlier one, of whose snapshots and change log it had all data
 /// - `knownMachines`: the hosts that the bot could tell from another machine at their address
 /// - `retirements`: the hosts that a plan has removed or declared lost, and that have not joined again
+@Copyable
 public record DataTrail(
         Map<Address, String> folders,
         Optional<Gap> gap,
         Optional<Gap> newId,
         Map<ClusterId, ClusterId> predecessors,
         Set<Address> knownMachines,
-        Map<Address, Retirement> retirements) {
-    public static final DataTrail NONE = new DataTrail(Map.of(), Optional.empty(), Optional.empty());
+        Map<Address, Retirement> retirements)
+        implements DataTrailBuilder.With {
+    public static final DataTrail NONE =
+            new DataTrail(Map.of(), Optional.empty(), Optional.empty(), Map.of(), Set.of(), Map.of());
 
     public DataTrail {
         folders = Map.copyOf(folders);
         predecessors = Map.copyOf(predecessors);
         knownMachines = Set.copyOf(knownMachines);
         retirements = Map.copyOf(retirements);
-    }
-
-    public DataTrail(Map<Address, String> folders, Optional<Gap> gap, Optional<Gap> newId) {
-        this(folders, gap, newId, Map.of(), Set.of(), Map.of());
     }
 
     public record Gap(Instant from, Instant until) {}
@@ -56,7 +55,7 @@ public record DataTrail(
     public DataTrail withoutRetirementOf(Address host) {
         var others = new HashMap<>(retirements);
         others.remove(host);
-        return new DataTrail(folders, gap, newId, predecessors, knownMachines, others);
+        return withRetirements(others);
     }
 
     /// Whether what was saved at this time has the data that the cluster served during the gap.

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// How far the database of a stopped member goes, read from its file. etcd flushes its database about ten times a
@@ -27,6 +26,7 @@ import java.util.stream.Collectors;
 /// - `compacted`: whether a compaction may have taken earlier ones
 /// - `owner`: the ids in its member's log; empty unless that was read to its end
 /// - `lacksLogin`: whether it is known to have authentication off
+@Copyable
 public record DatabaseEnd(
         long revision,
         long index,
@@ -43,7 +43,8 @@ public record DatabaseEnd(
         List<StoredChange> oldest,
         boolean compacted,
         Optional<HostView.WalIdentity> owner,
-        boolean lacksLogin) {
+        boolean lacksLogin)
+        implements DatabaseEndBuilder.With {
 
     public DatabaseEnd {
         learners = Set.copyOf(learners);
@@ -52,133 +53,37 @@ public record DatabaseEnd(
         oldest = List.copyOf(oldest);
     }
 
-    public DatabaseEnd(
-            long revision,
-            long index,
-            Optional<StoredChange> newest,
-            Shared shared,
-            Set<MemberId> learners,
-            List<Alarm> alarms,
-            boolean growing,
-            Optional<LogEntry> lastWrite,
-            long bytes,
-            Optional<Version> clusterVersion,
-            boolean reproducible,
-            List<StoredMembers.One> members) {
-        this(
+    public static DatabaseEnd of(long revision, long index) {
+        return new DatabaseEnd(
                 revision,
                 index,
-                newest,
-                shared,
-                learners,
-                alarms,
-                growing,
-                lastWrite,
-                bytes,
-                clusterVersion,
-                reproducible,
-                members,
+                Optional.empty(),
+                Shared.UNKNOWN,
+                Set.of(),
+                List.of(),
+                false,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                false,
+                List.of(),
                 List.of(),
                 false,
                 Optional.empty(),
                 false);
     }
 
-    public DatabaseEnd(
-            long revision,
-            long index,
-            Optional<StoredChange> newest,
-            Shared shared,
-            Set<MemberId> learners,
-            List<Alarm> alarms,
-            boolean growing,
-            Optional<LogEntry> lastWrite) {
-        this(
-                revision,
-                index,
-                newest,
-                shared,
-                learners,
-                alarms,
-                growing,
-                lastWrite,
-                0,
-                Optional.empty(),
-                false,
-                List.of());
-    }
-
-    public DatabaseEnd(
-            long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
-        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty());
-    }
-
-    public DatabaseEnd(long revision, long index, Optional<StoredChange> newest, Shared shared) {
-        this(revision, index, newest, shared, Set.of());
-    }
-
-    public DatabaseEnd(long revision, long index, Optional<StoredChange> newest) {
-        this(revision, index, newest, Shared.UNKNOWN);
-    }
-
-    public DatabaseEnd(long revision, long index) {
-        this(revision, index, Optional.empty());
-    }
-
-    public DatabaseEnd with(Shared found) {
-        return copyWith(copy -> copy.shared = found);
-    }
-
-    public DatabaseEnd with(Set<MemberId> found) {
-        return copyWith(copy -> copy.learners = found);
-    }
-
     /// Sets the member list, and the learners in it.
-    public DatabaseEnd withMembers(List<StoredMembers.One> found) {
-        return copyWith(copy -> copy.members = found)
-                .with(found.stream()
+    public DatabaseEnd withMembersAndLearners(List<StoredMembers.One> found) {
+        return withMembers(found)
+                .withLearners(found.stream()
                         .filter(StoredMembers.One::learner)
                         .map(StoredMembers.One::id)
                         .collect(Collectors.toSet()));
     }
 
-    public DatabaseEnd alarmed(List<Alarm> found) {
-        return copyWith(copy -> copy.alarms = found);
-    }
-
-    public DatabaseEnd grown() {
-        return copyWith(copy -> copy.growing = true);
-    }
-
-    public DatabaseEnd logged(Optional<LogEntry> found) {
-        return copyWith(copy -> copy.lastWrite = found);
-    }
-
-    public DatabaseEnd withSize(long found) {
-        return copyWith(copy -> copy.bytes = found);
-    }
-
-    public DatabaseEnd withClusterVersion(Optional<Version> found) {
-        return copyWith(copy -> copy.clusterVersion = found);
-    }
-
-    public DatabaseEnd reproducible(boolean found) {
-        return copyWith(copy -> copy.reproducible = found);
-    }
-
     public DatabaseEnd ownedBy(HostView.WalIdentity found) {
-        return copyWith(copy -> copy.owner = Optional.of(found));
-    }
-
-    public DatabaseEnd lackingLogin(boolean found) {
-        return copyWith(copy -> copy.lacksLogin = found);
-    }
-
-    public DatabaseEnd withOldest(List<StoredChange> found, boolean isCompacted) {
-        return copyWith(copy -> {
-            copy.oldest = found;
-            copy.compacted = isCompacted;
-        });
+        return withOwner(Optional.of(found));
     }
 
     /// Whether it is certainly not of a history in which these keys were created at these revisions. After a
@@ -189,43 +94,5 @@ public record DatabaseEnd(
                 || others.stream()
                         .anyMatch(
                                 other -> own.contradicts(creations, new OldestChanges(other.oldest, other.compacted)));
-    }
-
-    private DatabaseEnd copyWith(Consumer<Builder> edit) {
-        var copy = new Builder();
-        edit.accept(copy);
-        return new DatabaseEnd(
-                revision,
-                index,
-                newest,
-                copy.shared,
-                copy.learners,
-                copy.alarms,
-                copy.growing,
-                copy.lastWrite,
-                copy.bytes,
-                copy.clusterVersion,
-                copy.reproducible,
-                copy.members,
-                copy.oldest,
-                copy.compacted,
-                copy.owner,
-                copy.lacksLogin);
-    }
-
-    private final class Builder {
-        Shared shared = DatabaseEnd.this.shared;
-        Set<MemberId> learners = DatabaseEnd.this.learners;
-        List<Alarm> alarms = DatabaseEnd.this.alarms;
-        boolean growing = DatabaseEnd.this.growing;
-        Optional<LogEntry> lastWrite = DatabaseEnd.this.lastWrite;
-        long bytes = DatabaseEnd.this.bytes;
-        Optional<Version> clusterVersion = DatabaseEnd.this.clusterVersion;
-        boolean reproducible = DatabaseEnd.this.reproducible;
-        List<StoredMembers.One> members = DatabaseEnd.this.members;
-        List<StoredChange> oldest = DatabaseEnd.this.oldest;
-        boolean compacted = DatabaseEnd.this.compacted;
-        Optional<HostView.WalIdentity> owner = DatabaseEnd.this.owner;
-        boolean lacksLogin = DatabaseEnd.this.lacksLogin;
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// - `kubernetes`: empty unless some of the keys are objects of Kubernetes
 /// - `at`: when the cluster had that revision, if that is known
 /// - `reverted`: empty for `restore keys`
+@Copyable
 public record DeletedKeys(
         KeyPattern pattern,
         long revision,
@@ -25,7 +26,8 @@ public record DeletedKeys(
         LeftOut leftOut,
         Optional<Kubernetes> kubernetes,
         Optional<Instant> at,
-        Optional<Reverted> reverted) {
+        Optional<Reverted> reverted)
+        implements DeletedKeysBuilder.With {
 
     /// The most that one plan brings back.
     public static final int MAX_KEYS = 200_000;
@@ -34,33 +36,9 @@ public record DeletedKeys(
         caveats = List.copyOf(caveats);
     }
 
-    /// For `restore keys`, from a revision whose time is unknown.
-    public DeletedKeys(
-            KeyPattern pattern,
-            long revision,
-            String origin,
-            boolean isOnlyInHistory,
-            List<Caveat> caveats,
-            Copy copy,
-            LeftOut leftOut,
-            Optional<Kubernetes> kubernetes) {
-        this(
-                pattern,
-                revision,
-                origin,
-                isOnlyInHistory,
-                caveats,
-                copy,
-                leftOut,
-                kubernetes,
-                Optional.empty(),
-                Optional.empty());
-    }
-
     public DeletedKeys withCaveat(Caveat caveat) {
         var all = Stream.concat(Stream.of(caveat), caveats.stream()).toList();
-        return new DeletedKeys(
-                pattern, revision, origin, isOnlyInHistory, all, copy, leftOut, kubernetes, at, reverted);
+        return withCaveats(all);
     }
 
     /// A remark for the card. It is no `Remark`, because an observation does not depend on plans.
@@ -95,10 +73,6 @@ public record DeletedKeys(
 
         public LeftOut {
             unsafeObjects = List.copyOf(unsafeObjects);
-        }
-
-        public LeftOut(long existing, long leased, long terminating, long tooLarge) {
-            this(existing, leased, terminating, tooLarge, List.of());
         }
     }
 

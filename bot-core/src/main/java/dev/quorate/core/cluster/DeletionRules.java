@@ -93,8 +93,8 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
         return listOwnBulks(had, now)
                 .filter(one -> one.keys() >= quarter)
                 .findFirst()
-                .map(one -> new KeyFall(
-                        new KeyCount(one.before(), now.keys() + one.keys()), new KeyCount(one.last(), now.keys())))
+                .map(one -> KeyFall.between(
+                        KeyCount.of(one.before(), now.keys() + one.keys()), KeyCount.of(one.last(), now.keys())))
                 .map(fall -> toLoss(fall, false));
     }
 
@@ -102,7 +102,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
     /// as many as the count before had can be worth a warning.
     private List<KeyLoss> judge(Count count, KeyCount after, List<Count> older, List<KeyFall> observed) {
         var had = count.left();
-        var whole = new KeyFall(count.all(), after);
+        var whole = KeyFall.between(count.all(), after);
         var lasting = older.stream()
                 .map(Count::left)
                 .filter(earlier -> earlier.revision() <= had.revision())
@@ -114,7 +114,7 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
                 && before.isMostlyGoneAt(history.now())
                 && (isLoggedInBulk(before, after)
                         || (before.isLostAt(after) && !wentOneByOne(before, after, observed)));
-        var fall = isAbrupt && lasting.isPresent() ? new KeyFall(before, after) : whole;
+        var fall = isAbrupt && lasting.isPresent() ? KeyFall.between(before, after) : whole;
         return findSuspectPart(fall).map(part -> toLoss(part, isAbrupt)).stream()
                 .toList();
     }
@@ -127,13 +127,13 @@ record DeletionRules(ClusterState seen, ClusterHealth.Clear health, KeyHistory h
     private Stream<Deletion> listOwnBulks(KeyCount before, KeyCount after) {
         var own = seen.schedule().changeLog().deletions().stream()
                 .filter(one -> isOwn(one.cluster(), one.at(), one.last()));
-        return listLogged(new KeyFall(before, after), own, seen.lineage()).stream()
+        return listLogged(KeyFall.between(before, after), own, seen.lineage()).stream()
                 .filter(Deletion::isInBulk);
     }
 
     private boolean wentOneByOne(KeyCount before, KeyCount after, List<KeyFall> observed) {
         var isInHistory = history.compacted() <= before.revision();
-        return isLoggedOneByOne(new KeyFall(before, after), seen.schedule().changeLog(), seen.lineage())
+        return isLoggedOneByOne(KeyFall.between(before, after), seen.schedule().changeLog(), seen.lineage())
                 || observed.stream()
                         .anyMatch(one -> !one.isInBulk() && (isInHistory || !before.isHalvedAt(one.before())));
     }

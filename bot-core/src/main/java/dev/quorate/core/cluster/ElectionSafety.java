@@ -327,7 +327,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     private Copy emptyCopy() {
         var end = Optional.of(new LogEnd(0, 0, 0, 0, false));
-        return new Copy(Copy.Source.LOG, Optional.of(cluster), new DataExtent(1, 1, 0, 0), end, seen.lineage());
+        return Copy.unplaced(Copy.Source.LOG, Optional.of(cluster), new DataExtent(1, 1, 0, 0), end, seen.lineage());
     }
 
     /// Returns the hosts whose data counts. A recovery leaves out those that have retired, as its card does.

@@ -39,8 +39,8 @@ public sealed interface EndpointView {
     /// `lastMember` has last answered there, if the bot remembers that.
     record Silent(Url endpoint, Evidence evidence, Silence kind, String why, Optional<Member> lastMember)
             implements EndpointView {
-        public Silent(Url endpoint, Evidence evidence, Silence kind, String why) {
-            this(endpoint, evidence, kind, why, Optional.empty());
+        public static Silent of(Url endpoint, Evidence evidence, Silence kind, String why) {
+            return new Silent(endpoint, evidence, kind, why, Optional.empty());
         }
     }
 
@@ -62,6 +62,7 @@ public sealed interface EndpointView {
     /// etcd's list of errors is left out: it only reports a missing leader and, on each member, the alarms of
     /// the whole cluster, which `Current` has. `revision` is the newest that the member itself has applied; 0 if
     /// not reported. `v2` is read last, after the linearizable read.
+    @Copyable
     record Status(
             ClusterId clusterId,
             MemberId memberId,
@@ -74,83 +75,8 @@ public sealed interface EndpointView {
             long dbInUseBytes,
             boolean learner,
             long revision,
-            V2Store v2) {
-        public Status(
-                ClusterId clusterId,
-                MemberId memberId,
-                Version version,
-                MemberId leader,
-                long term,
-                long raftIndex,
-                long appliedIndex,
-                long dbBytes,
-                long dbInUseBytes,
-                boolean learner,
-                long revision) {
-            this(
-                    clusterId,
-                    memberId,
-                    version,
-                    leader,
-                    term,
-                    raftIndex,
-                    appliedIndex,
-                    dbBytes,
-                    dbInUseBytes,
-                    learner,
-                    revision,
-                    V2Store.OFF);
-        }
-
-        public Status(
-                ClusterId clusterId,
-                MemberId memberId,
-                Version version,
-                MemberId leader,
-                long term,
-                long raftIndex,
-                long appliedIndex,
-                long dbBytes,
-                long dbInUseBytes,
-                boolean learner) {
-            this(
-                    clusterId,
-                    memberId,
-                    version,
-                    leader,
-                    term,
-                    raftIndex,
-                    appliedIndex,
-                    dbBytes,
-                    dbInUseBytes,
-                    learner,
-                    0);
-        }
-
-        public Status at(long newest) {
-            return copyWith(newest, v2);
-        }
-
-        public Status with(V2Store read) {
-            return copyWith(revision, read);
-        }
-
-        private Status copyWith(long newest, V2Store read) {
-            return new Status(
-                    clusterId,
-                    memberId,
-                    version,
-                    leader,
-                    term,
-                    raftIndex,
-                    appliedIndex,
-                    dbBytes,
-                    dbInUseBytes,
-                    learner,
-                    newest,
-                    read);
-        }
-    }
+            V2Store v2)
+            implements EndpointViewStatusBuilder.With {}
 
     /// What was read right after a linearizable read on the same endpoint.
     sealed interface Reading {}
@@ -170,8 +96,8 @@ public sealed interface EndpointView {
             members = members.stream().sorted().toList();
         }
 
-        public NotCurrent(String why) {
-            this(why, List.of());
+        public static NotCurrent of(String why) {
+            return new NotCurrent(why, List.of());
         }
     }
 }

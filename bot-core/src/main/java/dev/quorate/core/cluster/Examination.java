@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it
 /// - `deletedKeys`: what a request to restore keys would bring back
 /// - `ownKeys`: what each member has and another lacks, if they hold different data and their keys were compared
+@Copyable
 public record Examination(
         Map<Address, HostExam> hosts,
         Map<Url, Vitals> endpoints,
@@ -24,9 +25,19 @@ public record Examination(
         ClusterCertificates certificates,
         Optional<Distribution> manager,
         Map<MemberId, OwnKeys> ownKeys,
-        Optional<DeletedKeys> deletedKeys) {
+        Optional<DeletedKeys> deletedKeys)
+        implements ExaminationBuilder.With {
 
-    public static final Examination NONE = new Examination(Map.of(), Map.of());
+    public static final Examination NONE = new Examination(
+            Map.of(),
+            Map.of(),
+            List.of(),
+            Past.NONE,
+            Duration.ZERO,
+            ClusterCertificates.NONE,
+            Optional.empty(),
+            Map.of(),
+            Optional.empty());
 
     public Examination {
         hosts = Map.copyOf(hosts);
@@ -35,89 +46,10 @@ public record Examination(
         ownKeys = Map.copyOf(ownKeys);
     }
 
-    public Examination(
-            Map<Address, HostExam> hosts,
-            Map<Url, Vitals> endpoints,
-            List<OpenRun> runs,
-            Past past,
-            Duration lostLately,
-            ClusterCertificates certificates,
-            Optional<Distribution> manager) {
-        this(hosts, endpoints, runs, past, lostLately, certificates, manager, Map.of());
-    }
-
-    public Examination(
-            Map<Address, HostExam> hosts,
-            Map<Url, Vitals> endpoints,
-            List<OpenRun> runs,
-            Past past,
-            Duration lostLately,
-            ClusterCertificates certificates,
-            Optional<Distribution> manager,
-            Map<MemberId, OwnKeys> ownKeys) {
-        this(hosts, endpoints, runs, past, lostLately, certificates, manager, ownKeys, Optional.empty());
-    }
-
-    public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints) {
-        this(hosts, endpoints, List.of());
-    }
-
-    public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs) {
-        this(hosts, endpoints, runs, Past.NONE);
-    }
-
-    public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs, Past past) {
-        this(hosts, endpoints, runs, past, Duration.ZERO);
-    }
-
-    public Examination(
-            Map<Address, HostExam> hosts,
-            Map<Url, Vitals> endpoints,
-            List<OpenRun> runs,
-            Past past,
-            Duration lostLately) {
-        this(hosts, endpoints, runs, past, lostLately, ClusterCertificates.NONE, Optional.empty());
-    }
-
-    public Examination with(ClusterCertificates read) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, read, manager, ownKeys, deletedKeys);
-    }
-
-    public Examination managedBy(Optional<Distribution> configured) {
-        return new Examination(
-                hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys, deletedKeys);
-    }
-
     public Examination withHost(Address host, HostExam read) {
         var all = new HashMap<>(hosts);
         all.put(host, read);
-        return new Examination(all, endpoints, runs, past, lostLately, certificates, manager, ownKeys, deletedKeys);
-    }
-
-    public Examination withEndpoints(Map<Url, Vitals> read) {
-        return new Examination(hosts, read, runs, past, lostLately, certificates, manager, ownKeys, deletedKeys);
-    }
-
-    public Examination withOwnKeys(Map<MemberId, OwnKeys> found) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, manager, found, deletedKeys);
-    }
-
-    public Examination withDeletedKeys(DeletedKeys found) {
-        return new Examination(
-                hosts, endpoints, runs, past, lostLately, certificates, manager, ownKeys, Optional.of(found));
-    }
-
-    public Examination slowedBy(Duration lost) {
-        return new Examination(hosts, endpoints, runs, past, lost, certificates, manager, ownKeys, deletedKeys);
-    }
-
-    public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open, past, lostLately, certificates, manager, ownKeys, deletedKeys);
-    }
-
-    public Examination after(Past remembered) {
-        return new Examination(
-                hosts, endpoints, runs, remembered, lostLately, certificates, manager, ownKeys, deletedKeys);
+        return withHosts(all);
     }
 
     /// The one run that holds the cluster, if there is one.

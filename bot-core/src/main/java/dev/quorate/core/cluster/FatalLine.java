@@ -60,7 +60,8 @@ public final class FatalLine {
 
     /// Returns that line, or else the most telling error.
     public static Optional<String> orError(List<String> lines) {
-        var log = lines.stream().map(text -> new LogLine(Instant.EPOCH, text)).toList();
+        var log =
+                lines.stream().map(text -> LogLine.ofEtcd(Instant.EPOCH, text)).toList();
         return findBestMatch(FATAL_KINDS, log)
                 .or(() -> findBestMatch(ERROR_KINDS, log))
                 .map(LogLine::text);

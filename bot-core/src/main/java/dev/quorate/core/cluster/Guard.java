@@ -64,7 +64,7 @@ public final class Guard {
     public static Optional<Objection> objectionToStop(Member member, ClusterHealth.Clear now) {
         var moved = now.nextLeader(member.id())
                 .filter(_ -> member.id().equals(now.leader()))
-                .map(next -> now.ledBy(next.id()))
+                .map(next -> now.withLeader(next.id()))
                 .orElse(now);
         return objection(new Change.Stop(member.id()), moved, member.peerUrls().getFirst());
     }

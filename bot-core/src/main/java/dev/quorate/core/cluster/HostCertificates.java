@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// - `isBusy`: whether a renewal is writing files
 /// - `foreignLinks`: by the path of a file, a link on the way to it that belongs to neither root nor the file's owner
 /// - `kept`: the old certificates that renewals have kept, by their paths; empty for a file that holds none
+@Copyable
 public record HostCertificates(
         Instant clock,
         List<KeyPair> pairs,
@@ -29,25 +30,14 @@ public record HostCertificates(
         boolean isBusy,
         Connections connections,
         Map<String, String> foreignLinks,
-        Map<String, Optional<CertificateChain>> kept) {
+        Map<String, Optional<CertificateChain>> kept)
+        implements HostCertificatesBuilder.With {
     public HostCertificates {
         pairs = List.copyOf(pairs);
         authorities = Map.copyOf(authorities);
         others = Map.copyOf(others);
         foreignLinks = Map.copyOf(foreignLinks);
         kept = Map.copyOf(kept);
-    }
-
-    public HostCertificates(
-            Instant clock,
-            List<KeyPair> pairs,
-            Map<Use, Credentials.Pem> authorities,
-            Optional<String> authorityKey,
-            boolean hasKubeadm,
-            Map<String, CertificateChain> others,
-            boolean isBusy,
-            Connections connections) {
-        this(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, connections, Map.of(), Map.of());
     }
 
     /// A certificate with its key: the one that is in place, and the new one beside it.
@@ -90,11 +80,6 @@ public record HostCertificates(
             more.putIfAbsent(use, tls.shown());
             return new Connections(more, use == Use.SERVER ? Optional.of(tls.dialed()) : dialed, refusedBy, healthy);
         }
-    }
-
-    public HostCertificates withConnections(Connections made) {
-        return new HostCertificates(
-                clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made, foreignLinks, kept);
     }
 
     public Optional<KeyPair> findPair(Use use) {

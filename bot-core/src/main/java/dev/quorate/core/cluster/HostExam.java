@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The diagnostic data of one host, read only to find a cause. What could not be read is empty, never zero.
 ///
@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 /// - `connections`: those to and from its peer port
 /// - `unread`: the parts whose reading failed or took too long. They are empty or incomplete
 /// - `warnings`: those of a longer time than `log` covers, if somebody has asked for them
+@Copyable
 public record HostExam(
         List<LogLine> log,
         Map<Role, Symptoms.Certificate> certificates,
@@ -41,102 +42,10 @@ public record HostExam(
         HostLookups lookups,
         BootFacts boot,
         Set<Part> unread,
-        Optional<WarningLog> warnings) {
+        Optional<WarningLog> warnings)
+        implements HostExamBuilder.With {
     /// Of a host that was asked, and gave nothing.
-    public static final HostExam UNREAD = new HostExam(List.of()).lacking(EnumSet.range(Part.LOG, Part.BOOT));
-
-    public HostExam(
-            List<LogLine> log,
-            Map<Role, Symptoms.Certificate> certificates,
-            List<FileSystem> disks,
-            List<SizedFile> files,
-            Optional<Memory> memory,
-            Optional<EtcdProcess> process,
-            List<String> addresses,
-            List<Listener> listeners,
-            Optional<StartTrial> nextStart,
-            HostTimes timeline,
-            List<PeerConnection> connections,
-            HostLookups lookups) {
-        this(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups,
-                BootFacts.UNKNOWN);
-    }
-
-    public HostExam(
-            List<LogLine> log,
-            Map<Role, Symptoms.Certificate> certificates,
-            List<FileSystem> disks,
-            List<SizedFile> files,
-            Optional<Memory> memory,
-            Optional<EtcdProcess> process,
-            List<String> addresses,
-            List<Listener> listeners,
-            Optional<StartTrial> nextStart,
-            HostTimes timeline,
-            List<PeerConnection> connections,
-            HostLookups lookups,
-            BootFacts boot) {
-        this(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups,
-                boot,
-                Set.of());
-    }
-
-    public HostExam(
-            List<LogLine> log,
-            Map<Role, Symptoms.Certificate> certificates,
-            List<FileSystem> disks,
-            List<SizedFile> files,
-            Optional<Memory> memory,
-            Optional<EtcdProcess> process,
-            List<String> addresses,
-            List<Listener> listeners,
-            Optional<StartTrial> nextStart,
-            HostTimes timeline,
-            List<PeerConnection> connections,
-            HostLookups lookups,
-            BootFacts boot,
-            Set<Part> unread) {
-        this(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups,
-                boot,
-                unread,
-                Optional.empty());
-    }
+    public static final HostExam UNREAD = HostExam.ofLog(List.of()).lacking(EnumSet.range(Part.LOG, Part.BOOT));
 
     public HostExam {
         log = List.copyOf(log);
@@ -149,111 +58,27 @@ public record HostExam(
         unread = Collections.unmodifiableSortedSet(new TreeSet<>(unread));
     }
 
-    public HostExam(
-            List<LogLine> log,
-            Map<Role, Symptoms.Certificate> certificates,
-            List<FileSystem> disks,
-            List<SizedFile> files,
-            Optional<Memory> memory,
-            Optional<EtcdProcess> process,
-            List<String> addresses,
-            List<Listener> listeners,
-            Optional<StartTrial> nextStart,
-            HostTimes timeline,
-            List<PeerConnection> connections) {
-        this(
+    public static HostExam ofLog(List<LogLine> log) {
+        return new HostExam(
                 log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                HostLookups.NONE);
-    }
-
-    public HostExam(
-            List<LogLine> log,
-            Map<Role, Symptoms.Certificate> certificates,
-            List<FileSystem> disks,
-            List<SizedFile> files,
-            Optional<Memory> memory,
-            Optional<EtcdProcess> process,
-            List<String> addresses,
-            List<Listener> listeners,
-            Optional<StartTrial> nextStart) {
-        this(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
+                Map.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
                 HostTimes.UNKNOWN,
-                List.of());
-    }
-
-    public HostExam(
-            List<LogLine> log,
-            Map<Role, Symptoms.Certificate> certificates,
-            List<FileSystem> disks,
-            List<SizedFile> files,
-            Optional<Memory> memory,
-            Optional<EtcdProcess> process,
-            List<String> addresses,
-            List<Listener> listeners) {
-        this(log, certificates, disks, files, memory, process, addresses, listeners, Optional.empty());
-    }
-
-    public HostExam(List<LogLine> log) {
-        this(log, Map.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
-    }
-
-    public HostExam with(Map<Role, Symptoms.Certificate> found) {
-        return copyWith(copy -> copy.certificates = found);
-    }
-
-    public HostExam with(FileSystem disk) {
-        return copyWith(copy -> copy.disks = List.of(disk));
-    }
-
-    public HostExam with(StartTrial tried) {
-        return copyWith(copy -> copy.nextStart = Optional.of(tried));
-    }
-
-    public HostExam with(Memory found) {
-        return copyWith(copy -> copy.memory = Optional.of(found));
-    }
-
-    public HostExam with(EtcdProcess found) {
-        return copyWith(copy -> copy.process = Optional.of(found));
-    }
-
-    public HostExam with(HostTimes found, List<PeerConnection> open) {
-        return copyWith(copy -> copy.timeline = found).copyWith(copy -> copy.connections = open);
-    }
-
-    public HostExam with(HostLookups found) {
-        return copyWith(copy -> copy.lookups = found);
-    }
-
-    public HostExam with(BootFacts found) {
-        return copyWith(copy -> copy.boot = found);
-    }
-
-    public HostExam with(WarningLog found) {
-        return copyWith(copy -> copy.warnings = Optional.of(found));
+                List.of(),
+                HostLookups.NONE,
+                BootFacts.UNKNOWN,
+                Set.of(),
+                Optional.empty());
     }
 
     public HostExam lacking(Set<Part> parts) {
-        return copyWith(copy -> copy.unread.addAll(parts));
+        return withUnread(Stream.concat(unread.stream(), parts.stream()).collect(Collectors.toSet()));
     }
 
     /// Whether the host gave nothing at all.
@@ -287,41 +112,6 @@ public record HostExam(
                 source.apply(Part.BOOT).boot,
                 unread.stream().filter(earlier.unread::contains).collect(Collectors.toSet()),
                 warnings);
-    }
-
-    private HostExam copyWith(Consumer<Builder> edit) {
-        var copy = new Builder();
-        edit.accept(copy);
-        return new HostExam(
-                log,
-                copy.certificates,
-                copy.disks,
-                files,
-                copy.memory,
-                copy.process,
-                addresses,
-                listeners,
-                copy.nextStart,
-                copy.timeline,
-                copy.connections,
-                copy.lookups,
-                copy.boot,
-                copy.unread,
-                copy.warnings);
-    }
-
-    private final class Builder {
-        Map<Role, Symptoms.Certificate> certificates = HostExam.this.certificates;
-        List<FileSystem> disks = HostExam.this.disks;
-        Optional<Memory> memory = HostExam.this.memory;
-        Optional<EtcdProcess> process = HostExam.this.process;
-        Optional<StartTrial> nextStart = HostExam.this.nextStart;
-        HostTimes timeline = HostExam.this.timeline;
-        List<PeerConnection> connections = HostExam.this.connections;
-        HostLookups lookups = HostExam.this.lookups;
-        BootFacts boot = HostExam.this.boot;
-        Optional<WarningLog> warnings = HostExam.this.warnings;
-        final Set<Part> unread = new TreeSet<>(HostExam.this.unread);
     }
 
     /// What can fail to be read by itself, in the order in which a host is read.
@@ -373,18 +163,6 @@ public record HostExam(
             dataParts = Collections.unmodifiableSortedMap(new TreeMap<>(dataParts));
         }
 
-        public FileSystem(
-                String mountPoint,
-                String device,
-                long bytes,
-                long freeBytes,
-                long inodes,
-                long freeInodes,
-                boolean readOnly,
-                List<SizedFile> largest) {
-            this(mountPoint, device, bytes, freeBytes, inodes, freeInodes, readOnly, largest, 0, Map.of());
-        }
-
         public long usedBytes() {
             return Math.max(0, bytes - freeBytes - reservedBytes);
         }
@@ -429,16 +207,6 @@ public record HostExam(
             long mostOpenFiles,
             Optional<Throttling> throttling,
             long heapBytes) {
-        public EtcdProcess(
-                long pid,
-                State state,
-                Instant started,
-                long residentBytes,
-                long openFiles,
-                long mostOpenFiles,
-                Optional<Throttling> throttling) {
-            this(pid, state, started, residentBytes, openFiles, mostOpenFiles, throttling, 0);
-        }
 
         /// etcd keeps this many descriptors for itself, and accepts no client beyond the rest.
         public static final int RESERVED_FILES = 150;

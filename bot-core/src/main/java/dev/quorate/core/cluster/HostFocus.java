@@ -6,10 +6,6 @@ import java.util.stream.Stream;
 /// The unit and data directory that a plan already knows on its host. An observation with a focus does not search
 /// for them, so it still sees the directory while the unit is masked and systemd reports no settings.
 public record HostFocus(Address address, String unit, String dataDirectory, String walDirectory) {
-    /// Creates the focus of a member whose log is in its data directory. `walDirectory` is then empty.
-    public HostFocus(Address address, String unit, String dataDirectory) {
-        this(address, unit, dataDirectory, "");
-    }
 
     /// Returns the shell command that sets the member's data aside. It deletes and overwrites nothing.
     public String moveAside(String suffix) {

@@ -19,16 +19,13 @@ public record HostLookups(
         List<String> unresolved,
         List<SettingLine> settingLines,
         Optional<String> workingDirectory) {
-    public static final HostLookups NONE = new HostLookups(List.of(), Optional.empty(), List.of());
+    public static final HostLookups NONE =
+            new HostLookups(List.of(), Optional.empty(), List.of(), List.of(), Optional.empty());
 
     public HostLookups {
         paths = List.copyOf(paths);
         unresolved = List.copyOf(unresolved);
         settingLines = List.copyOf(settingLines);
-    }
-
-    public HostLookups(List<PathAccess> paths, Optional<Boolean> hasUser, List<String> unresolved) {
-        this(paths, hasUser, unresolved, List.of(), Optional.empty());
     }
 
     /// `name` is a variable, a flag with two dashes, a key as `block.key`, or a unit's directive with its `=`.

@@ -13,15 +13,11 @@ import java.util.Optional;
 ///   those of systemd; the oldest first
 public record HostTimes(
         Optional<Instant> booted, Optional<Instant> ready, Map<String, File> files, List<LogLine> lifecycle) {
-    public static final HostTimes UNKNOWN = new HostTimes(Optional.empty(), Optional.empty(), Map.of());
+    public static final HostTimes UNKNOWN = new HostTimes(Optional.empty(), Optional.empty(), Map.of(), List.of());
 
     public HostTimes {
         files = Map.copyOf(files);
         lifecycle = List.copyOf(lifecycle);
-    }
-
-    public HostTimes(Optional<Instant> booted, Optional<Instant> ready, Map<String, File> files) {
-        this(booted, ready, files, List.of());
     }
 
     /// `changed` also counts a new owner or mode, and a file that was put there with an old date, as packages do.

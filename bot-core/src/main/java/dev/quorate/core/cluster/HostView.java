@@ -57,6 +57,7 @@ public sealed interface HostView {
     /// - `tools`: the paths of `etcdutl` and `etcdctl` where a run looks for them, in this order
     /// - `symptoms`: why etcd does not start there, as far as the host shows it
     /// - `toolVersions`: the versions that the tools report, by path
+    @Copyable
     record Facts(
             String machineId,
             String bootId,
@@ -70,72 +71,16 @@ public sealed interface HostView {
             List<String> tools,
             Symptoms symptoms,
             Map<String, Version> toolVersions,
-            DependentUnits dependents) {
+            DependentUnits dependents)
+            implements HostViewFactsBuilder.With {
         public Facts {
             tools = List.copyOf(tools);
             toolVersions = Map.copyOf(toolVersions);
         }
 
-        /// Creates the facts of a host on which no unit depends on etcd.
-        public Facts(
-                String machineId,
-                String bootId,
-                String hostName,
-                Duration skew,
-                Owner owner,
-                Optional<DataDirectory> data,
-                long freeBytes,
-                long memberBytes,
-                Optional<Version> etcdVersion,
-                List<String> tools,
-                Symptoms symptoms,
-                Map<String, Version> toolVersions) {
-            this(
-                    machineId,
-                    bootId,
-                    hostName,
-                    skew,
-                    owner,
-                    data,
-                    freeBytes,
-                    memberBytes,
-                    etcdVersion,
-                    tools,
-                    symptoms,
-                    toolVersions,
-                    DependentUnits.NONE);
-        }
-
         /// Returns the version of the restore tool, which may differ from etcd's; empty if the tool reports none.
         public Optional<Version> restorerVersion() {
             return restorer().flatMap(tool -> Optional.ofNullable(toolVersions.get(tool)));
-        }
-
-        /// Creates facts without symptoms and tool versions.
-        public Facts(
-                String machineId,
-                String bootId,
-                String hostName,
-                Duration skew,
-                Owner owner,
-                Optional<DataDirectory> data,
-                long freeBytes,
-                long memberBytes,
-                Optional<Version> etcdVersion,
-                List<String> tools) {
-            this(
-                    machineId,
-                    bootId,
-                    hostName,
-                    skew,
-                    owner,
-                    data,
-                    freeBytes,
-                    memberBytes,
-                    etcdVersion,
-                    tools,
-                    Symptoms.NONE,
-                    Map.of());
         }
 
         /// Returns the tool that restores a snapshot here: `etcdutl` exists since 3.5, and `etcdctl` cannot restore
@@ -172,40 +117,11 @@ public sealed interface HostView {
         public Facts without(List<String> failingTools) {
             var working =
                     tools.stream().filter(tool -> !failingTools.contains(tool)).toList();
-            return copyWith(owner, data, working, symptoms);
+            return withTools(working);
         }
 
-        public Facts with(Symptoms other) {
-            return copyWith(owner, data, tools, other);
-        }
-
-        public Facts with(UnitFacts other) {
-            return copyWith(new Unit(other), data, tools, symptoms);
-        }
-
-        public Facts with(PodFacts other) {
-            return copyWith(new Pod(other), data, tools, symptoms);
-        }
-
-        public Facts with(DataDirectory other) {
-            return copyWith(owner, Optional.of(other), tools, symptoms);
-        }
-
-        private Facts copyWith(Owner owner, Optional<DataDirectory> data, List<String> tools, Symptoms symptoms) {
-            return new Facts(
-                    machineId,
-                    bootId,
-                    hostName,
-                    skew,
-                    owner,
-                    data,
-                    freeBytes,
-                    memberBytes,
-                    etcdVersion,
-                    tools,
-                    symptoms,
-                    toolVersions,
-                    dependents);
+        public Facts withDataDirectory(DataDirectory other) {
+            return withData(Optional.of(other));
         }
     }
 
@@ -217,11 +133,7 @@ public sealed interface HostView {
 
     /// Something else restarts etcd here and would undo or disrupt our steps: kubelet, a container runtime, k3s.
     /// `folder` is where the host has the data of a container. Its text is empty if none was found there.
-    record Foreign(String name, Optional<String> folder) implements Owner {
-        public Foreign(String name) {
-            this(name, Optional.empty());
-        }
-    }
+    record Foreign(String name, Optional<String> folder) implements Owner {}
 
     /// The host is a pod of a StatefulSet. Its machine id is the UID of its claim, and its boot id that of the pod.
     record Pod(PodFacts facts) implements Owner {}
@@ -240,6 +152,7 @@ public sealed interface HostView {
     /// - `enablement`: its behavior at boot, in systemd's terms: enabled, disabled, static, masked-runtime
     /// - `configFile`: the file that `--config-file` names; with one, etcd ignores variables and flags
     /// - `settingsFiles`: our files in /run, which our drop-ins name
+    @Copyable
     record UnitFacts(
             String name,
             String fragmentPath,
@@ -260,50 +173,8 @@ public sealed interface HostView {
             Optional<ConfigFile> configFile,
             List<DropIn> settingsFiles,
             Optional<Container> container)
-            implements SettingSource {
+            implements SettingSource, HostViewUnitFactsBuilder.With {
         public static final long DEFAULT_QUOTA = 2L << 30;
-
-        /// The facts of an etcd that runs on the host itself.
-        public UnitFacts(
-                String name,
-                String fragmentPath,
-                String user,
-                String loadState,
-                String activeState,
-                String subState,
-                String restart,
-                int restarts,
-                boolean needsReload,
-                List<DropIn> dropIns,
-                List<String> loadedDropIns,
-                SortedMap<String, String> environment,
-                List<String> environmentFiles,
-                List<String> arguments,
-                long mainPid,
-                String enablement,
-                Optional<ConfigFile> configFile,
-                List<DropIn> settingsFiles) {
-            this(
-                    name,
-                    fragmentPath,
-                    user,
-                    loadState,
-                    activeState,
-                    subState,
-                    restart,
-                    restarts,
-                    needsReload,
-                    dropIns,
-                    loadedDropIns,
-                    environment,
-                    environmentFiles,
-                    arguments,
-                    mainPid,
-                    enablement,
-                    configFile,
-                    settingsFiles,
-                    Optional.empty());
-        }
 
         public UnitFacts {
             settingsFiles = List.copyOf(settingsFiles);
@@ -312,44 +183,6 @@ public sealed interface HostView {
             environment = new TreeMap<>(environment);
             environmentFiles = List.copyOf(environmentFiles);
             arguments = List.copyOf(arguments);
-        }
-
-        /// Creates an enabled unit without a configuration file and without our settings files.
-        public UnitFacts(
-                String name,
-                String fragmentPath,
-                String user,
-                String loadState,
-                String activeState,
-                String subState,
-                String restart,
-                int restarts,
-                boolean needsReload,
-                List<DropIn> dropIns,
-                List<String> loadedDropIns,
-                SortedMap<String, String> environment,
-                List<String> environmentFiles,
-                List<String> arguments,
-                long mainPid) {
-            this(
-                    name,
-                    fragmentPath,
-                    user,
-                    loadState,
-                    activeState,
-                    subState,
-                    restart,
-                    restarts,
-                    needsReload,
-                    dropIns,
-                    loadedDropIns,
-                    environment,
-                    environmentFiles,
-                    arguments,
-                    mainPid,
-                    "enabled",
-                    Optional.empty(),
-                    List.of());
         }
 
         public boolean running() {
@@ -512,6 +345,7 @@ public sealed interface HostView {
     /// - `times`: when the data was created and last written; empty if there is none
     /// - `damaged`: whether the log was read and etcd would not start from it
     /// - `v2`: what its files show of the v2 store; known under the same conditions as `end`
+    @Copyable
     record DataDirectory(
             String path,
             boolean exists,
@@ -523,40 +357,28 @@ public sealed interface HostView {
             Optional<DatabaseEnd> database,
             Optional<DataTimes> times,
             boolean damaged,
-            Optional<V2Writes> v2) {
-        public DataDirectory(
-                String path,
-                boolean exists,
-                String mode,
-                String owner,
-                List<String> entries,
-                Optional<WalIdentity> wal,
-                Optional<LogEnd> end,
-                Optional<DatabaseEnd> database,
-                Optional<DataTimes> times,
-                boolean damaged) {
-            this(path, exists, mode, owner, entries, wal, end, database, times, damaged, Optional.empty());
-        }
+            Optional<V2Writes> v2)
+            implements HostViewDataDirectoryBuilder.With {
 
-        public DataDirectory(
+        public static DataDirectory of(
                 String path,
                 boolean exists,
                 String mode,
                 String owner,
                 List<String> entries,
                 Optional<WalIdentity> wal) {
-            this(path, exists, mode, owner, entries, wal, Optional.empty());
-        }
-
-        public DataDirectory(
-                String path,
-                boolean exists,
-                String mode,
-                String owner,
-                List<String> entries,
-                Optional<WalIdentity> wal,
-                Optional<LogEnd> end) {
-            this(path, exists, mode, owner, entries, wal, end, Optional.empty(), Optional.empty(), false);
+            return new DataDirectory(
+                    path,
+                    exists,
+                    mode,
+                    owner,
+                    entries,
+                    wal,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty());
         }
 
         /// Stands among the entries for the file that locks a pod's volume. Its real name is `proxy`.
@@ -566,20 +388,8 @@ public sealed interface HostView {
             entries = entries.stream().sorted().toList();
         }
 
-        public DataDirectory with(Optional<LogEnd> found) {
-            return with(found, Optional.empty());
-        }
-
-        public DataDirectory with(Optional<LogEnd> found, Optional<DatabaseEnd> stored) {
-            return new DataDirectory(path, exists, mode, owner, entries, wal, found, stored, times, false, v2);
-        }
-
-        public DataDirectory at(Optional<DataTimes> found) {
-            return new DataDirectory(path, exists, mode, owner, entries, wal, end, database, found, damaged, v2);
-        }
-
-        public DataDirectory withV2(Optional<V2Writes> found) {
-            return new DataDirectory(path, exists, mode, owner, entries, wal, end, database, times, damaged, found);
+        public DataDirectory withLogAndDatabase(Optional<LogEnd> found, Optional<DatabaseEnd> stored) {
+            return withEnd(found).withDatabase(stored).withDamaged(false);
         }
 
         /// Whether the cluster has the last writes to this data, through either API.
@@ -595,8 +405,7 @@ public sealed interface HostView {
 
         /// Returns a copy whose log is marked as one that etcd would not start from.
         public DataDirectory damaged(Optional<DatabaseEnd> stored) {
-            return new DataDirectory(
-                    path, exists, mode, owner, entries, wal, Optional.empty(), stored, times, true, v2);
+            return withEnd(Optional.empty()).withDatabase(stored).withDamaged(true);
         }
 
         public boolean hasMember() {

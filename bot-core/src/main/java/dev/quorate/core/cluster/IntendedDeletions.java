@@ -33,7 +33,7 @@ record IntendedDeletions(Lineage lineage) {
                         Math.max(0, count.keys() - planned.keys()),
                         subtract(count.unleased(), planned.keys()),
                         subtract(count.permanent(), planned.keys()));
-            case AcceptedDeletion accepted -> new KeyCount(count.revision(), Math.min(count.keys(), accepted.keys()));
+            case AcceptedDeletion accepted -> KeyCount.of(count.revision(), Math.min(count.keys(), accepted.keys()));
         };
     }
 
@@ -48,8 +48,15 @@ record IntendedDeletions(Lineage lineage) {
         if (count.equals(one.keyCount())) {
             return one;
         }
-        var uncounted = one.proof().map(proof -> known.with(new Proof(proof.kind(), proof.at(), proof.detail())));
-        return one.with(uncounted.orElse(known).withKeyCount(count.orElseThrow()));
+        var uncounted = one.proof()
+                .map(proof -> known.provenBy(new Proof(
+                        proof.kind(),
+                        proof.at(),
+                        proof.detail(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty())));
+        return one.withProvenance(uncounted.orElse(known).withKeyCount(count.orElseThrow()));
     }
 
     /// Returns the revision up to which all deletions that follow this one were intended. That may be this one.
@@ -102,8 +109,8 @@ record IntendedDeletions(Lineage lineage) {
         }
         return Optional.of(
                 before.revision() < whole.after().revision() && !endsWithPlanned(whole)
-                        ? new KeyFall(before, whole.after(), whole.isInBulk())
-                        : new KeyFall(before, history.now(), false));
+                        ? KeyFall.of(before, whole.after(), whole.isInBulk())
+                        : KeyFall.of(before, history.now(), false));
     }
 
     private boolean endsWithPlanned(KeyFall fall) {

@@ -13,8 +13,8 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     /// A client that deletes its keys one by one, or a few in each transaction, stays below this many per revision.
     private static final long BULK_KEYS_PER_REVISION = 10;
 
-    public KeyCount(long revision, long keys) {
-        this(revision, keys, OptionalLong.empty(), OptionalLong.empty());
+    public static KeyCount of(long revision, long keys) {
+        return new KeyCount(revision, keys, OptionalLong.empty(), OptionalLong.empty());
     }
 
     /// Whether keys were lost until then: most of them in bulk, or nine of ten in any way. Where the permanent keys
@@ -36,7 +36,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
 
     /// Workers that register again must not hide that the other keys are gone.
     private KeyCount withoutLeased() {
-        return new KeyCount(revision, unleased.orElse(keys));
+        return KeyCount.of(revision, unleased.orElse(keys));
     }
 
     private boolean fellSteeplyTo(KeyCount later) {

@@ -11,12 +11,12 @@ public record KeyFall(KeyCount before, KeyCount after, boolean isInBulk, List<St
         sample = List.copyOf(sample);
     }
 
-    public KeyFall(KeyCount before, KeyCount after, boolean isInBulk) {
-        this(before, after, isInBulk, List.of());
+    public static KeyFall of(KeyCount before, KeyCount after, boolean isInBulk) {
+        return new KeyFall(before, after, isInBulk, List.of());
     }
 
-    public KeyFall(KeyCount before, KeyCount after) {
-        this(before, after, before.fellInBulkTo(after));
+    public static KeyFall between(KeyCount before, KeyCount after) {
+        return new KeyFall(before, after, before.fellInBulkTo(after), List.of());
     }
 
     /// Whether some revision is a part of both.

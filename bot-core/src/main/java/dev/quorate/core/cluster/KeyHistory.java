@@ -21,14 +21,6 @@ public record KeyHistory(
         Optional<KeyFall> lastRequest,
         Optional<KeyFall> earlier) {
 
-    public KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, boolean hasNamespaces) {
-        this(now, compacted, fall, hasNamespaces, Optional.empty(), Optional.empty());
-    }
-
-    public KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall) {
-        this(now, compacted, fall, false);
-    }
-
     /// Whether one count would keep the member from applying writes for too long. Its index also has the keys that
     /// were deleted since the last compaction.
     public static boolean isTooLargeToSearch(Metrics sample) {
@@ -42,9 +34,15 @@ public record KeyHistory(
     /// Returns what a member's metrics tell, which is no fall.
     public static Optional<KeyHistory> of(Metrics sample) {
         return sample.of(Metric.REVISION)
-                .flatMap(revision -> sample.of(Metric.KEYS).map(keys -> new KeyCount(revision, keys)))
+                .flatMap(revision -> sample.of(Metric.KEYS).map(keys -> KeyCount.of(revision, keys)))
                 .flatMap(now -> sample.of(Metric.COMPACTED)
-                        .map(compacted -> new KeyHistory(now, Math.max(0, compacted), Optional.empty())));
+                        .map(compacted -> new KeyHistory(
+                                now,
+                                Math.max(0, compacted),
+                                Optional.empty(),
+                                false,
+                                Optional.empty(),
+                                Optional.empty())));
     }
 
     /// Searches the history. `keysAt` counts the keys at a revision, and is empty if that is compacted.

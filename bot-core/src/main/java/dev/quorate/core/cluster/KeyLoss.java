@@ -89,10 +89,13 @@ public record KeyLoss(
         return listNoticed(cluster, seen).reversed().stream()
                 .filter(note -> when.test(note.at()))
                 .map(NoticedDeletion::fall)
-                .flatMap(fall ->
-                        intended
-                                .findSuspectPart(fall, new KeyHistory(fall.after(), 0, Optional.empty()), cluster)
-                                .stream())
+                .flatMap(fall -> intended
+                        .findSuspectPart(
+                                fall,
+                                new KeyHistory(
+                                        fall.after(), 0, Optional.empty(), false, Optional.empty(), Optional.empty()),
+                                cluster)
+                        .stream())
                 .findFirst();
     }
 

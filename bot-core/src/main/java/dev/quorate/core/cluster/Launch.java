@@ -9,9 +9,6 @@ import java.util.Optional;
 /// - `dataDirectory`: empty unless a flag names it, with a path that needs no quotes in a shell
 /// - `hasConfigFile`: whether a flag names a configuration file. etcd then ignores all other flags
 public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfigFile) {
-    public Launch(Kind kind, Optional<String> dataDirectory) {
-        this(kind, dataDirectory, false);
-    }
 
     public enum Kind {
         /// Anything but kubeadm. A command line does not show systemd, so a unit is only assumed.
@@ -46,6 +43,6 @@ public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfi
             return Optional.empty();
         }
         return Optional.of(
-                all.size() == 1 ? all.getFirst() : new Launch(all.getFirst().kind(), Optional.empty()));
+                all.size() == 1 ? all.getFirst() : new Launch(all.getFirst().kind(), Optional.empty(), false));
     }
 }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /// - `clients`: the programs that use it, as last read
 /// - `v2`: the v2 store of the history that the bot has seen
 /// - `trail`: where its data was
+@Copyable
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
@@ -38,8 +39,21 @@ public record Lineage(
         Map<Address, PlannedStop> stops,
         Clients clients,
         V2Store v2,
-        DataTrail trail) {
-    public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
+        DataTrail trail)
+        implements LineageBuilder.With {
+    public static final Lineage UNKNOWN = new Lineage(
+            List.of(),
+            Set.of(),
+            0,
+            Set.of(),
+            Map.of(),
+            RecordedSnapshotUses.NONE,
+            Continuity.unchecked(),
+            Map.of(),
+            Map.of(),
+            Clients.UNKNOWN,
+            V2Store.OFF,
+            DataTrail.NONE);
 
     /// What etcd takes if no `initial-cluster-token` is set.
     private static final String DEFAULT_TOKEN = "etcd-cluster";
@@ -55,100 +69,9 @@ public record Lineage(
         stops = Map.copyOf(stops);
     }
 
-    public Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
-        this(had, own, reached, heldDown, Map.of());
-    }
-
-    public Lineage(
-            List<ClusterId> had,
-            Set<ClusterId> own,
-            long reached,
-            Set<Address> heldDown,
-            Map<String, ClusterId> setAside) {
-        this(had, own, reached, heldDown, setAside, RecordedSnapshotUses.NONE);
-    }
-
-    public Lineage(
-            List<ClusterId> had,
-            Set<ClusterId> own,
-            long reached,
-            Set<Address> heldDown,
-            Map<String, ClusterId> setAside,
-            RecordedSnapshotUses snapshots) {
-        this(had, own, reached, heldDown, setAside, snapshots, Continuity.unchecked());
-    }
-
-    public Lineage(
-            List<ClusterId> had,
-            Set<ClusterId> own,
-            long reached,
-            Set<Address> heldDown,
-            Map<String, ClusterId> setAside,
-            RecordedSnapshotUses snapshots,
-            Continuity continuity) {
-        this(had, own, reached, heldDown, setAside, snapshots, continuity, Map.of(), Map.of(), Clients.UNKNOWN);
-    }
-
-    public Lineage(
-            List<ClusterId> had,
-            Set<ClusterId> own,
-            long reached,
-            Set<Address> heldDown,
-            Map<String, ClusterId> setAside,
-            RecordedSnapshotUses snapshots,
-            Continuity continuity,
-            Map<String, Long> oldestKeys,
-            Map<Address, PlannedStop> stops,
-            Clients clients) {
-        this(
-                had,
-                own,
-                reached,
-                heldDown,
-                setAside,
-                snapshots,
-                continuity,
-                oldestKeys,
-                stops,
-                clients,
-                V2Store.OFF,
-                DataTrail.NONE);
-    }
-
-    public Lineage with(V2Store known) {
-        return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, known, trail);
-    }
-
-    public Lineage with(DataTrail known) {
-        return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, clients, v2, known);
-    }
-
-    public Lineage withOldestKeys(Map<String, Long> known) {
-        return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, known, stops, clients, v2, trail);
-    }
-
-    public Lineage withStops(Map<Address, PlannedStop> recorded) {
-        return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, recorded, clients, v2, trail);
-    }
-
     public Lineage withNoticed(List<RecordedSnapshotUses.NoticedDeletion> notes) {
         var known = snapshots.withNoticed(notes);
-        return new Lineage(
-                had, own, reached, heldDown, setAside, known, continuity, oldestKeys, stops, clients, v2, trail);
-    }
-
-    public Lineage with(Clients read) {
-        return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, continuity, oldestKeys, stops, read, v2, trail);
-    }
-
-    public Lineage with(Continuity found) {
-        return new Lineage(
-                had, own, reached, heldDown, setAside, snapshots, found, oldestKeys, stops, clients, v2, trail);
+        return withSnapshots(known);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -158,7 +81,7 @@ public record Lineage(
 
     /// A cluster of which only this id is known.
     public static Lineage of(ClusterId id) {
-        return new Lineage(List.of(id), Set.of(id), 0, Set.of());
+        return Lineage.UNKNOWN.withHad(List.of(id)).withOwn(Set.of(id));
     }
 
     /// Whether a cluster with this id may be worked on.
@@ -189,37 +112,13 @@ public record Lineage(
                 .flatMap(host -> foundedBy(host).stream())
                 .filter(id -> !knows(id))
                 .distinct();
-        return new Lineage(
-                Stream.concat(founded, had.stream()).toList(),
-                own,
-                reached,
-                heldDown,
-                setAside,
-                snapshots,
-                continuity,
-                oldestKeys,
-                stops,
-                clients,
-                v2,
-                trail);
+        return withHad(Stream.concat(founded, had.stream()).toList());
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
-    public Lineage with(Sighting sighting) {
+    public Lineage withSighting(Sighting sighting) {
         var ids = had.isEmpty() ? List.of(sighting.cluster()) : had;
-        return new Lineage(
-                ids,
-                own,
-                Math.max(reached, sighting.revision()),
-                heldDown,
-                setAside,
-                snapshots,
-                continuity,
-                oldestKeys,
-                stops,
-                clients,
-                v2,
-                trail);
+        return withHad(ids).withReached(Math.max(reached, sighting.revision()));
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -22,13 +22,13 @@ public record LogLine(Instant at, Source source, String text, ParsedLine parsed)
         KUBELET
     }
 
-    public LogLine(Instant at, Source source, String text) {
-        this(at, source, text, LogLineParser.parse(text));
+    public static LogLine parse(Instant at, Source source, String text) {
+        return new LogLine(at, source, text, LogLineParser.parse(text));
     }
 
     /// Creates a line that etcd wrote.
-    public LogLine(Instant at, String text) {
-        this(at, Source.ETCD, text);
+    public static LogLine ofEtcd(Instant at, String text) {
+        return new LogLine(at, Source.ETCD, text, LogLineParser.parse(text));
     }
 
     /// Returns what the line says, without its time and level. Of JSON that is the message and the error.

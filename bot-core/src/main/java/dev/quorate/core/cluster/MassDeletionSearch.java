@@ -56,7 +56,7 @@ final class MassDeletionSearch {
 
     KeyHistory searchHistory() {
         if (now.keys() > MAX_INDEX_KEYS) {
-            return new KeyHistory(now, compactRevision, Optional.empty());
+            return new KeyHistory(now, compactRevision, Optional.empty(), false, Optional.empty(), Optional.empty());
         }
         var oldest = Math.max(Math.max(1, compactRevision), now.revision() - MAX_REVISIONS_BACK);
         // This one comes first, because after a deletion it shows how large the index is.
@@ -219,7 +219,7 @@ final class MassDeletionSearch {
         return counts.descendingMap().values().stream()
                 .max(Comparator.comparingLong(KeyCount::keys))
                 .filter(peak -> peak.isHalvedAt(now))
-                .map(peak -> new KeyFall(peak, now, false))
+                .map(peak -> KeyFall.of(peak, now, false))
                 .filter(fall -> readDeleted(fall, _ -> false)
                         .map(gone -> gone.leases().isEmpty()
                                 || (2 * listUnleased(gone).size()
@@ -248,7 +248,7 @@ final class MassDeletionSearch {
                 low = between.get();
             }
         }
-        return new KeyFall(high, low);
+        return KeyFall.between(high, low);
     }
 
     private Optional<KeyCount> countKeysAt(long revision) {
@@ -258,7 +258,7 @@ final class MassDeletionSearch {
                 && counts.size() * requestCost < MAX_KEYS_WALKED) {
             var counted = keys.countKeys(revision);
             counted.ifPresentOrElse(
-                    number -> counts.put(revision, new KeyCount(revision, number)),
+                    number -> counts.put(revision, KeyCount.of(revision, number)),
                     () -> compactRevision = revision + 1);
             requestCost = Math.max(requestCost, counted.orElse(0));
         }

@@ -7,11 +7,12 @@ import java.util.Optional;
 /// list shows a dead member as "started", too.
 ///
 /// - `label`: what an observation calls a member that shares its host, such as `127.0.0.1:22379`. It is no host
+@Copyable
 public record Member(
         MemberId id, String name, List<Url> peerUrls, List<Url> clientUrls, boolean learner, Optional<Address> label)
-        implements Comparable<Member> {
-    public Member(MemberId id, String name, List<Url> peerUrls, List<Url> clientUrls, boolean learner) {
-        this(id, name, peerUrls, clientUrls, learner, Optional.empty());
+        implements Comparable<Member>, MemberBuilder.With {
+    public static Member of(MemberId id, String name, List<Url> peerUrls, List<Url> clientUrls, boolean learner) {
+        return new Member(id, name, peerUrls, clientUrls, learner, Optional.empty());
     }
 
     public Member {
@@ -27,8 +28,8 @@ public record Member(
         return !name.isEmpty();
     }
 
-    Member withLabel(Address own) {
-        return new Member(id, name, peerUrls, clientUrls, learner, Optional.of(own));
+    Member labeledAs(Address own) {
+        return withLabel(Optional.of(own));
     }
 
     /// Whether this is its host or its label. Case does not matter in the name of a host.

@@ -20,17 +20,6 @@ public record MemberData(
         long bytes,
         Optional<DataHash> hash,
         V2Store v2) {
-    public MemberData(
-            Member member,
-            Url endpoint,
-            long revision,
-            long committed,
-            long applied,
-            long later,
-            long bytes,
-            Optional<DataHash> hash) {
-        this(member, endpoint, revision, committed, applied, later, bytes, hash, V2Store.OFF);
-    }
 
     /// The data of all healthy voters that answer.
     public static List<MemberData> of(ClusterState seen, ClusterHealth.Clear health) {

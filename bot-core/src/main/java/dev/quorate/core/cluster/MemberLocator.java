@@ -136,7 +136,7 @@ record MemberLocator(List<EndpointView> views, List<Member> members, Examination
         var isNameUsable = Address.isValid(member.name())
                 && findOnly(members, other -> other.name().equalsIgnoreCase(member.name()))
                         .isPresent();
-        return member.withLabel(Stream.concat(endpoint, advertised)
+        return member.labeledAs(Stream.concat(endpoint, advertised)
                 .findFirst()
                 .filter(this::canBeTyped)
                 .map(MemberLocator::withPort)

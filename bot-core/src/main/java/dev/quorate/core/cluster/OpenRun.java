@@ -42,36 +42,6 @@ public record OpenRun(
         started = Set.copyOf(started);
     }
 
-    public OpenRun(
-            String plan, String title, State state, String where, Instant since, Set<Address> hosts, String abort) {
-        this(plan, title, state, where, since, hosts, abort, Set.of());
-    }
-
-    public OpenRun(
-            String plan,
-            String title,
-            State state,
-            String where,
-            Instant since,
-            Set<Address> hosts,
-            String abort,
-            Set<Address> started) {
-        this(plan, title, state, where, since, hosts, abort, started, "");
-    }
-
-    public OpenRun(
-            String plan,
-            String title,
-            State state,
-            String where,
-            Instant since,
-            Set<Address> hosts,
-            String abort,
-            Set<Address> started,
-            String failure) {
-        this(plan, title, state, where, since, hosts, abort, started, failure, false);
-    }
-
     public boolean isUnderWay() {
         return state != State.WAITING;
     }

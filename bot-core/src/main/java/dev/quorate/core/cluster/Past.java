@@ -9,38 +9,23 @@ import java.util.Optional;
 /// A cluster's recent history, as the watch keeps it: each member's figures, events, and the disks. All have the
 /// oldest first. `hosts` has what was last read of each member that has been down since. `advice` is the
 /// next step that people were last told.
+@Copyable
 public record Past(
         Map<Address, Course> members,
         List<Event> events,
         Optional<Deletion> deletion,
         List<DiskReading> disks,
         Map<Address, HostReading> hosts,
-        Optional<GivenAdvice> advice) {
-    public static final Past NONE = new Past(Map.of(), List.of());
+        Optional<GivenAdvice> advice)
+        implements PastBuilder.With {
+    public static final Past NONE =
+            new Past(Map.of(), List.of(), Optional.empty(), List.of(), Map.of(), Optional.empty());
 
     public Past {
         members = Map.copyOf(members);
         events = List.copyOf(events);
         disks = List.copyOf(disks);
         hosts = Map.copyOf(hosts);
-    }
-
-    public Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion) {
-        this(members, events, deletion, List.of());
-    }
-
-    public Past(
-            Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion, List<DiskReading> disks) {
-        this(members, events, deletion, disks, Map.of());
-    }
-
-    public Past(
-            Map<Address, Course> members,
-            List<Event> events,
-            Optional<Deletion> deletion,
-            List<DiskReading> disks,
-            Map<Address, HostReading> hosts) {
-        this(members, events, deletion, disks, hosts, Optional.empty());
     }
 
     /// The first cure of the finding with this code and subject. `doneSince` has the end of each plan that has been
@@ -51,27 +36,11 @@ public record Past(
         }
     }
 
-    public Past withAdvice(GivenAdvice given) {
-        return new Past(members, events, deletion, disks, hosts, Optional.of(given));
-    }
-
     /// A disk of a member, as a check of the hosts has found it.
     public record DiskReading(Instant at, Address host, String mountPoint, long freeBytes, int usedPercent) {}
 
-    public Past withDisks(List<DiskReading> readings) {
-        return new Past(members, events, deletion, readings, hosts, advice);
-    }
-
     /// The facts of a host whose member is down. `at` is when its cause was last seen without the help of older facts.
     public record HostReading(Instant at, HostView.Reached view, HostExam exam) {}
-
-    public Past withHosts(Map<Address, HostReading> readings) {
-        return new Past(members, events, deletion, disks, readings, advice);
-    }
-
-    public Past(Map<Address, Course> members, List<Event> events) {
-        this(members, events, Optional.empty());
-    }
 
     /// The last time that most keys were gone from one reading to the next.
     public record Deletion(Instant at, ClusterId cluster, KeyFall fall) {}
@@ -82,9 +51,6 @@ public record Past(
     /// One member's time series. `recent` covers about an hour; `sizes`, with fewer points, up to three days.
     /// `counters` is the oldest sample of its metrics from the last hour. It is not stored.
     public record Course(List<Point> recent, List<Point> sizes, Optional<Metrics> counters) {
-        public Course(List<Point> recent, List<Point> sizes) {
-            this(recent, sizes, Optional.empty());
-        }
 
         public Course {
             recent = List.copyOf(recent);

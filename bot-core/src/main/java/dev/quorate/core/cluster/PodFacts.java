@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 ///   ConfigMap, or one is unread
 /// - `unreadConfigMaps`: the names of those ConfigMaps that the bot may not read, has not read yet, or that are
 ///   required and do not exist. `template` lacks their values. That is no fault, so `unread` does not list them
+@Copyable
 public record PodFacts(
         String name,
         int ordinal,
@@ -29,7 +30,8 @@ public record PodFacts(
         List<String> unread,
         PodRepairFacts repair,
         Optional<String> configMapDigest,
-        List<String> unreadConfigMaps) {
+        List<String> unreadConfigMaps)
+        implements PodFactsBuilder.With {
 
     public PodFacts {
         events = List.copyOf(events);
@@ -37,76 +39,11 @@ public record PodFacts(
         unreadConfigMaps = List.copyOf(unreadConfigMaps);
     }
 
-    /// Creates the facts of a pod that takes no variables from ConfigMaps.
-    public PodFacts(
-            String name,
-            int ordinal,
-            StatefulSetFacts set,
-            PodTemplate template,
-            Optional<Status> status,
-            Optional<Claim> claim,
-            List<Event> events,
-            List<String> unread,
-            PodRepairFacts repair) {
-        this(name, ordinal, set, template, status, claim, events, unread, repair, Optional.empty(), List.of());
-    }
-
-    /// Creates the facts of a pod that the bot may not change, and that no repair has touched.
-    public PodFacts(
-            String name,
-            int ordinal,
-            StatefulSetFacts set,
-            PodTemplate template,
-            Optional<Status> status,
-            Optional<Claim> claim,
-            List<Event> events,
-            List<String> unread) {
-        this(name, ordinal, set, template, status, claim, events, unread, PodRepairFacts.NONE);
-    }
-
-    public PodFacts with(PodRepairFacts otherRepair, List<String> otherUnread) {
-        return new PodFacts(
-                name,
-                ordinal,
-                set,
-                template,
-                status,
-                claim,
-                events,
-                otherUnread,
-                otherRepair,
-                configMapDigest,
-                unreadConfigMaps);
-    }
-
-    public PodFacts with(StatefulSetFacts other) {
-        return copyWith(other, template, status);
-    }
-
-    public PodFacts with(PodTemplate other) {
-        return copyWith(set, other, status);
-    }
-
     /// Supposes that the pod is not ready, and that etcd's container has changed its state like this.
     public PodFacts asUnready(UnaryOperator<State> change) {
-        var unready = status.map(real -> new Status(
-                real.uid(),
-                real.node(),
-                real.revision(),
-                real.created(),
-                real.deleted(),
-                real.unschedulable(),
-                false,
-                false,
-                change.apply(real.state()),
-                real.lastExit(),
-                real.restarts()));
-        return copyWith(set, template, unready);
-    }
-
-    private PodFacts copyWith(StatefulSetFacts set, PodTemplate template, Optional<Status> status) {
-        return new PodFacts(
-                name, ordinal, set, template, status, claim, events, unread, repair, configMapDigest, unreadConfigMaps);
+        var unready = status.map(
+                real -> real.withIsReady(false).withAreContainersReady(false).withState(change.apply(real.state())));
+        return withStatus(unready);
     }
 
     /// Returns what a later pod needs to find this one's data, as kubectl names it: the node of a `hostPath`, or else
@@ -194,6 +131,7 @@ public record PodFacts(
     /// - `areContainersReady`: what kubelet last said. On a lost node it stays true, and only `isReady` changes
     /// - `state`, `lastExit`, `restarts`: of etcd's container. While an init container keeps it from starting,
     ///   `state` is `Waiting` with that container's reason and message
+    @Copyable
     public record Status(
             String uid,
             Optional<String> node,
@@ -205,7 +143,8 @@ public record PodFacts(
             boolean areContainersReady,
             State state,
             Optional<Exited> lastExit,
-            int restarts) {}
+            int restarts)
+            implements PodFactsStatusBuilder.With {}
 
     /// The state of a container.
     public sealed interface State {}
@@ -227,11 +166,7 @@ public record PodFacts(
             String phase,
             Optional<String> volume,
             boolean isDeleted,
-            Optional<Instant> created) {
-        public Claim(String name, String uid, String phase, Optional<String> volume, boolean isDeleted) {
-            this(name, uid, phase, volume, isDeleted, Optional.empty());
-        }
-    }
+            Optional<Instant> created) {}
 
     /// `at` is the last time that it happened.
     public record Event(Instant at, String reason, String message, int count) {}

@@ -22,7 +22,7 @@ public record PodRepairFacts(
     /// It names its registry, because CRI-O refuses a short name that could be in several.
     public static final String DEFAULT_HELPER_IMAGE = "docker.io/library/busybox:1.37";
 
-    public static final PodRepairFacts NONE = new PodRepairFacts(Optional.empty(), Optional.empty(), false, List.of());
+    public static final PodRepairFacts NONE = PodRepairFacts.of(Optional.empty(), Optional.empty(), false, List.of());
 
     /// The file with the Role that allows repairs.
     public static final String ROLE_FILE = "quorate-repair-role.yaml";
@@ -38,9 +38,9 @@ public record PodRepairFacts(
     }
 
     /// Creates the facts of a pod whose hook was not read.
-    public PodRepairFacts(
+    public static PodRepairFacts of(
             Optional<String> helperImage, Optional<String> usualImage, boolean isHoldSeen, List<Ephemeral> containers) {
-        this(
+        return new PodRepairFacts(
                 helperImage,
                 usualImage,
                 isHoldSeen,

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 /// - `dataVolume`: the volume on which the data directory lies; empty if it lies on none, or is not known
 /// - `mounts`: all that the container mounts, also that volume
 /// - `storage`: what its volumes mean for the next pod. [PodFacts#storage()] adds the state of the claim
+@Copyable
 public record PodTemplate(
         String container,
         String image,
@@ -32,7 +33,8 @@ public record PodTemplate(
         Optional<Volume> dataVolume,
         List<KubeletProbe> probes,
         List<Mount> mounts,
-        PodStorage storage) {
+        PodStorage storage)
+        implements PodTemplateBuilder.With {
 
     /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
     public static final String HELD_IMAGE = "HELD-FOR-REPAIR";
@@ -52,7 +54,7 @@ public record PodTemplate(
     }
 
     /// Creates a template of whose storage only `dataVolume` is known.
-    public PodTemplate(
+    public static PodTemplate of(
             String container,
             String image,
             List<String> command,
@@ -63,7 +65,7 @@ public record PodTemplate(
             Optional<Volume> dataVolume,
             List<KubeletProbe> probes,
             List<Mount> mounts) {
-        this(
+        return new PodTemplate(
                 container,
                 image,
                 command,
@@ -75,19 +77,6 @@ public record PodTemplate(
                 probes,
                 mounts,
                 dataVolume.map(Volume::toStorage).orElse(PodStorage.UNKNOWN_PLACE));
-    }
-
-    /// Creates a template whose probes and mounts are not known.
-    public PodTemplate(
-            String container,
-            String image,
-            List<String> command,
-            SortedMap<String, String> environment,
-            Optional<String> memoryLimit,
-            Optional<Duration> liveness,
-            List<String> preStop,
-            Optional<Volume> dataVolume) {
-        this(container, image, command, environment, memoryLimit, liveness, preStop, dataVolume, List.of(), List.of());
     }
 
     public record Mount(String path, boolean isEmptyDir) {}
@@ -133,39 +122,8 @@ public record PodTemplate(
         }
     }
 
-    public PodTemplate withStorage(PodStorage other) {
-        return new PodTemplate(
-                container,
-                image,
-                command,
-                environment,
-                memoryLimit,
-                liveness,
-                preStop,
-                dataVolume,
-                probes,
-                mounts,
-                other);
-    }
-
-    public PodTemplate withImage(String other) {
-        return new PodTemplate(
-                container,
-                other,
-                command,
-                environment,
-                memoryLimit,
-                liveness,
-                preStop,
-                dataVolume,
-                probes,
-                mounts,
-                storage);
-    }
-
-    public PodTemplate with(Optional<Volume> volume) {
-        return new PodTemplate(
-                container, image, command, environment, memoryLimit, liveness, preStop, volume, probes, mounts);
+    public PodTemplate withDataOn(Optional<Volume> volume) {
+        return withDataVolume(volume).withStorage(volume.map(Volume::toStorage).orElse(PodStorage.UNKNOWN_PLACE));
     }
 
     public Optional<KubeletProbe> findProbe(KubeletProbe.Kind kind) {

@@ -16,13 +16,6 @@ public record Proof(
         OptionalLong keys,
         OptionalLong unleasedKeys,
         OptionalLong permanentKeys) {
-    public Proof(Kind kind, Instant at, String detail, OptionalLong keys) {
-        this(kind, at, detail, keys, OptionalLong.empty(), OptionalLong.empty());
-    }
-
-    public Proof(Kind kind, Instant at, String detail) {
-        this(kind, at, detail, OptionalLong.empty());
-    }
 
     public enum Kind {
         /// A real etcd was restored from it, started, and served its data.

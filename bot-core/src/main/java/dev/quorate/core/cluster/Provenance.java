@@ -13,6 +13,7 @@ import java.util.Optional;
 /// - `held`: why retention never deletes it, as a clause
 /// - `keys`: as counted in the file
 /// - `keysLost`: set if it is held because its keys were deleted
+@Copyable
 public record Provenance(
         Maker maker,
         Optional<ClusterId> cluster,
@@ -22,18 +23,9 @@ public record Provenance(
         Optional<String> held,
         Origin origin,
         Optional<KeyCount> keys,
-        Optional<KeysLost> keysLost) {
+        Optional<KeysLost> keysLost)
+        implements ProvenanceBuilder.With {
     public static final Provenance OF_A_PLAN = by(Maker.PLAN);
-
-    public Provenance(
-            Maker maker,
-            Optional<ClusterId> cluster,
-            Optional<DataHash.Hashed> hash,
-            Optional<Proof> proof,
-            Optional<String> copy,
-            Optional<String> held) {
-        this(maker, cluster, hash, proof, copy, held, Origin.UNKNOWN, Optional.empty(), Optional.empty());
-    }
 
     public enum Maker {
         PLAN,
@@ -59,11 +51,11 @@ public record Provenance(
     /// When and why it was taken, and what the other members said then.
     public record Origin(
             Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement, History history) {
-        private static final Origin UNKNOWN = new Origin(Optional.empty(), Purpose.UNKNOWN, Optional.empty());
-
-        public Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {
-            this(sequence, purpose, agreement, new History(false, Optional.empty(), Optional.empty()));
-        }
+        private static final Origin UNKNOWN = new Origin(
+                Optional.empty(),
+                Purpose.UNKNOWN,
+                Optional.empty(),
+                new History(false, Optional.empty(), Optional.empty()));
     }
 
     /// Its place in the cluster's history. A new bot has no audit record, and learns of losses and repairs from this.
@@ -102,7 +94,15 @@ public record Provenance(
 
     public static Provenance by(Maker maker) {
         return new Provenance(
-                maker, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                maker,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Origin.UNKNOWN,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public Optional<Sequence> sequence() {
@@ -118,44 +118,40 @@ public record Provenance(
     }
 
     public Provenance from(ClusterId id) {
-        return new Provenance(maker, Optional.of(id), hash, proof, copy, held, origin, keys, keysLost);
+        return withCluster(Optional.of(id));
     }
 
     public Provenance scheduled(Optional<DataHash.Hashed> ofMember) {
-        return new Provenance(Maker.SCHEDULE, cluster, ofMember, proof, copy, held, origin, keys, keysLost);
+        return withMaker(Maker.SCHEDULE).withHash(ofMember);
     }
 
     /// Drops the result of another bot's restore test.
     public Provenance asFetched() {
-        return new Provenance(Maker.FETCH, cluster, hash, Optional.empty(), copy, held, origin, keys, keysLost);
+        return withMaker(Maker.FETCH).withProof(Optional.empty());
     }
 
-    public Provenance with(Proof shown) {
-        return new Provenance(maker, cluster, hash, Optional.of(shown), copy, held, origin, keys, keysLost);
+    public Provenance provenBy(Proof shown) {
+        return withProof(Optional.of(shown));
     }
 
     public Provenance withKeyCount(KeyCount count) {
-        return new Provenance(maker, cluster, hash, proof, copy, held, origin, Optional.of(count), keysLost);
+        return withKeys(Optional.of(count));
     }
 
     public Provenance copiedTo(String place) {
-        return new Provenance(maker, cluster, hash, proof, Optional.of(place), held, origin, keys, keysLost);
+        return withCopy(Optional.of(place));
     }
 
     public Provenance withoutCopy() {
-        return new Provenance(maker, cluster, hash, proof, Optional.empty(), held, origin, keys, keysLost);
+        return withCopy(Optional.empty());
     }
 
     public Provenance heldBecause(String why) {
-        return new Provenance(maker, cluster, hash, proof, copy, Optional.of(why), origin, keys, keysLost);
+        return withHeld(Optional.of(why));
     }
 
     public Provenance heldBecause(String why, Optional<KeysLost> lost) {
-        return new Provenance(maker, cluster, hash, proof, copy, Optional.of(why), origin, keys, lost);
-    }
-
-    private Provenance withOrigin(Origin known) {
-        return new Provenance(maker, cluster, hash, proof, copy, held, known, keys, keysLost);
+        return withHeld(Optional.of(why)).withKeysLost(lost);
     }
 
     public Provenance withSequence(Sequence next) {
@@ -174,14 +170,14 @@ public record Provenance(
         return origin.history();
     }
 
-    public Provenance with(History known) {
+    public Provenance withHistory(History known) {
         return withOrigin(new Origin(sequence(), purpose(), agreement(), known));
     }
 
     /// An earlier hold keeps its reason.
     public Provenance heldBeforeBreak(String why) {
         return heldBecause(held.orElse(why))
-                .with(new History(true, history().settled(), history().baseAt()));
+                .withHistory(new History(true, history().settled(), history().baseAt()));
     }
 
     /// Takes the hold and the purpose from another account of the same snapshot, where this one has none.

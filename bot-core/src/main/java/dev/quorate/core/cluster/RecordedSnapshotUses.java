@@ -16,6 +16,7 @@ import java.util.Optional;
 /// - `noticed`: the mass deletions that the bot has reported, the oldest first
 /// - `restoredRevision`: the revision at which the last restore has left the cluster
 /// - `keySources`: when `restore keys *` was last done from each snapshot or moment
+@Copyable
 public record RecordedSnapshotUses(
         Map<String, Provenance.Purpose> saved,
         Optional<String> restored,
@@ -24,7 +25,8 @@ public record RecordedSnapshotUses(
         List<ApprovedDeletion> deletions,
         List<NoticedDeletion> noticed,
         long restoredRevision,
-        Map<String, Instant> keySources) {
+        Map<String, Instant> keySources)
+        implements RecordedSnapshotUsesBuilder.With {
     public static final RecordedSnapshotUses NONE = new RecordedSnapshotUses(
             Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0, Map.of());
 
@@ -82,11 +84,6 @@ public record RecordedSnapshotUses(
 
     /// - `returned`: the first count with its keys again. `at` and `cluster` are then those of that count
     public record NoticedDeletion(Instant at, ClusterId cluster, KeyFall fall, Optional<KeyCount> returned) {}
-
-    public RecordedSnapshotUses withNoticed(List<NoticedDeletion> known) {
-        return new RecordedSnapshotUses(
-                saved, restored, givenUp, settled, deletions, known, restoredRevision, keySources);
-    }
 
     public List<PlannedDeletion> plannedDeletions() {
         return deletions.stream()

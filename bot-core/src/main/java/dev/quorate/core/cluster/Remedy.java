@@ -45,12 +45,8 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
         keepStopped = Set.copyOf(keepStopped);
     }
 
-    public Remedy(Use use, String caution, List<Cure> cures) {
-        this(use, caution, cures, Set.of());
-    }
-
     public static Remedy of(List<Cure> cures) {
-        return new Remedy(Use.INSTEAD, "", cures);
+        return new Remedy(Use.INSTEAD, "", cures, Set.of());
     }
 
     public static Remedy of(Cure cure) {
@@ -81,7 +77,7 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
     }
 
     public static Remedy unlessDiagnosed(String words) {
-        return new Remedy(Use.UNLESS_DIAGNOSED, "", List.of(new Cure.ByHand(words)));
+        return new Remedy(Use.UNLESS_DIAGNOSED, "", List.of(new Cure.ByHand(words)), Set.of());
     }
 
     public static Remedy diagnose() {
@@ -129,7 +125,7 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
                     describeHold(host),
                     "Do not start " + host + " by hand. I start it only once that has become safe.");
         }
-        return new Remedy(use, words, cures);
+        return new Remedy(use, words, cures, Set.of());
     }
 
     private static String describeHold(Address host) {

@@ -96,9 +96,9 @@ public record RestoreReach(
         if (undoneUntil == ChangeLogState.Deletion.STILL_UNDONE) {
             return Optional.empty();
         }
-        var again = new KeyFall(
-                new KeyCount(undoneUntil, fall.before().keys()),
-                new KeyCount(undoneUntil + 1, fall.after().keys()));
+        var again = KeyFall.between(
+                KeyCount.of(undoneUntil, fall.before().keys()),
+                KeyCount.of(undoneUntil + 1, fall.after().keys()));
         return Optional.of(findStop(undoneUntil == 0 ? fall : again, span, seen));
     }
 
@@ -128,7 +128,7 @@ public record RestoreReach(
             if (lost.isPresent()) {
                 return one.keyCount()
                         .filter(_ -> !catalog.isExcused(one))
-                        .map(had -> new KeyFall(had, new KeyCount(lost.get().revision(), 0)));
+                        .map(had -> KeyFall.between(had, KeyCount.of(lost.get().revision(), 0)));
             }
         }
         // After an earlier moment, the keys may have come back.
@@ -143,7 +143,7 @@ public record RestoreReach(
                                 has.revision() == span.orElseThrow().last().revision()
                                         || now.filter(had::isHalvedAt).isPresent())
                         .findFirst()
-                        .map(has -> new KeyFall(had, has)));
+                        .map(has -> KeyFall.between(had, has)));
     }
 
     /// The command that brings back the keys of this moment which are absent now.
@@ -158,8 +158,7 @@ public record RestoreReach(
 
     /// The restored data, for comparisons. It lies on the same side of a break as its snapshot's history.
     public Copy toCopy(Lineage lineage) {
-        var further = new Snapshot(snapshot.at(), snapshot.path(), snapshot.bytes(), snapshot.sha256(), revision);
-        return Copy.of(further.with(snapshot.provenance()), lineage);
+        return Copy.of(snapshot.withRevision(revision), lineage);
     }
 
     /// Returns `revision 1234 (2026-12-30 03:02:11 UTC)`, and says if a mass deletion follows.

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /// file's size. `revision` is at least the store's revision when the stream began.
 ///
 /// - `alarms`: those stored in it. A cluster that is restored from it starts with them raised
+@Copyable
 public record Snapshot(
         Instant at,
         String path,
@@ -18,7 +19,8 @@ public record Snapshot(
         long revision,
         List<Alarm> alarms,
         Provenance provenance,
-        SnapshotLogin login) {
+        SnapshotLogin login)
+        implements SnapshotBuilder.With {
 
     /// Begins the name of a folder beside the snapshots, which has the changed copy of one that a restore sends.
     public static final String RESTORE_COPY_PREFIX = ".restore-";
@@ -30,39 +32,15 @@ public record Snapshot(
         alarms = List.copyOf(alarms);
     }
 
-    public Snapshot(
-            Instant at,
-            String path,
-            long bytes,
-            String sha256,
-            long revision,
-            List<Alarm> alarms,
-            Provenance provenance) {
-        this(at, path, bytes, sha256, revision, alarms, provenance, new SnapshotLogin.Unknown());
+    public static Snapshot of(Instant at, String path, long bytes, String sha256, long revision) {
+        return new Snapshot(
+                at, path, bytes, sha256, revision, List.of(), Provenance.OF_A_PLAN, new SnapshotLogin.Unknown());
     }
 
-    public Snapshot(Instant at, String path, long bytes, String sha256, long revision, List<Alarm> alarms) {
-        this(at, path, bytes, sha256, revision, alarms, Provenance.OF_A_PLAN);
-    }
-
-    public Snapshot(Instant at, String path, long bytes, String sha256, long revision) {
-        this(at, path, bytes, sha256, revision, List.of());
-    }
-
-    public Snapshot with(List<Alarm> stored) {
-        return new Snapshot(at, path, bytes, sha256, revision, stored, provenance, login);
-    }
-
-    public Snapshot with(Provenance known) {
-        return new Snapshot(at, path, bytes, sha256, revision, alarms, known, login);
-    }
-
-    public Snapshot with(SnapshotLogin judged) {
-        return new Snapshot(at, path, bytes, sha256, revision, alarms, provenance, judged);
     }
 
     public Snapshot copiedTo(String copyPath, String copySha256) {
-        return new Snapshot(at, copyPath, bytes, copySha256, revision, alarms, provenance, login);
+        return withPath(copyPath).withSha256(copySha256);
     }
 
     /// Whether a plan that sends this file restores this snapshot, as it is or as a changed copy.

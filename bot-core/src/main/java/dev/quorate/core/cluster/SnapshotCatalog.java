@@ -95,7 +95,8 @@ public final class SnapshotCatalog {
         all = ordered.stream()
                 .map(losses::withHold)
                 .map(one -> lastBeforeBreak.equals(Optional.of(one))
-                        ? one.with(one.provenance().heldBeforeBreak("the cluster lost data that this snapshot has"))
+                        ? one.withProvenance(
+                                one.provenance().heldBeforeBreak("the cluster lost data that this snapshot has"))
                         : one)
                 .toList();
         heldSnapshots = all.stream()
@@ -108,20 +109,23 @@ public final class SnapshotCatalog {
     private List<Snapshot> mergeWithOffSite(List<Snapshot> files, SnapshotScheduleState.OffSiteListing listed) {
         var byName = new LinkedHashMap<String, Snapshot>();
         listed.copies()
-                .forEach(copy ->
-                        byName.put(copy.fileName(), copy.with(copy.provenance().copiedTo(listed.place()))));
+                .forEach(copy -> byName.put(
+                        copy.fileName(), copy.withProvenance(copy.provenance().copiedTo(listed.place()))));
         for (var file : files) {
             var copy = byName.get(file.fileName());
             if (copy == null || copy.is(Proof.Kind.DAMAGED) || !copy.sha256().equals(file.sha256())) {
-                byName.put(file.fileName(), file.with(file.provenance().withoutCopy()));
+                byName.put(
+                        file.fileName(), file.withProvenance(file.provenance().withoutCopy()));
             } else if (file.is(Proof.Kind.DAMAGED) && file.provenance().maker() != Provenance.Maker.FETCH) {
                 // It was sound when it was copied, and has rotted here since.
-                byName.put(file.fileName(), copy.with(copy.provenance().fillGapsFrom(file.provenance())));
+                byName.put(
+                        file.fileName(), copy.withProvenance(copy.provenance().fillGapsFrom(file.provenance())));
                 namesOnDisk.remove(file.fileName());
             } else {
                 byName.put(
                         file.fileName(),
-                        file.with(file.provenance().copiedTo(listed.place()).fillGapsFrom(copy.provenance())));
+                        file.withProvenance(
+                                file.provenance().copiedTo(listed.place()).fillGapsFrom(copy.provenance())));
             }
         }
         return List.copyOf(byName.values());
@@ -129,7 +133,7 @@ public final class SnapshotCatalog {
 
     private Snapshot withPurpose(Snapshot one) {
         var purpose = lineage.snapshots().saved().get(one.fileName());
-        return purpose == null ? one : one.with(one.provenance().withPurpose(purpose));
+        return purpose == null ? one : one.withProvenance(one.provenance().withPurpose(purpose));
     }
 
     /// Another tool's file may be of any age, and of any cluster. A replayed one comes and goes with people's
@@ -388,7 +392,7 @@ public final class SnapshotCatalog {
             return lost.isPresent() || isSettled(good);
         }
         var drain = good.keyCount()
-                .map(all -> new KeyFall(all, new KeyCount(lost.get().revision(), 0)));
+                .map(all -> KeyFall.between(all, KeyCount.of(lost.get().revision(), 0)));
         if (isBacklog(good)
                 && drain.filter(fall -> DeletionRules.isLoggedOneByOne(fall, log, lineage))
                         .isPresent()) {

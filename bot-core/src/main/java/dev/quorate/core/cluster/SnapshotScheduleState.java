@@ -12,38 +12,20 @@ import java.util.Optional;
 /// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
 /// - `folder`: the absolute path of that folder
 /// - `handedOver`: a file of another tool in it. It is looked for only while a restore may be needed
+@Copyable
 public record SnapshotScheduleState(
         Optional<OffSiteListing> offSite,
         Map<Fault, String> faults,
         long notesWritten,
         ChangeLogState changeLog,
         Optional<String> folder,
-        Optional<String> handedOver) {
-    public static final SnapshotScheduleState UNKNOWN = new SnapshotScheduleState(Optional.empty(), Map.of());
+        Optional<String> handedOver)
+        implements SnapshotScheduleStateBuilder.With {
+    public static final SnapshotScheduleState UNKNOWN = new SnapshotScheduleState(
+            Optional.empty(), Map.of(), 0, ChangeLogState.OFF, Optional.empty(), Optional.empty());
 
     public SnapshotScheduleState {
         faults = Map.copyOf(faults);
-    }
-
-    public SnapshotScheduleState(
-            Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten, ChangeLogState changeLog) {
-        this(offSite, faults, notesWritten, changeLog, Optional.empty(), Optional.empty());
-    }
-
-    public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten) {
-        this(offSite, faults, notesWritten, ChangeLogState.OFF);
-    }
-
-    public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults) {
-        this(offSite, faults, 0);
-    }
-
-    public SnapshotScheduleState with(ChangeLogState known) {
-        return new SnapshotScheduleState(offSite, faults, notesWritten, known, folder, handedOver);
-    }
-
-    public SnapshotScheduleState withHandedOver(Optional<String> file) {
-        return new SnapshotScheduleState(offSite, faults, notesWritten, changeLog, folder, file);
     }
 
     /// Names the folder of the cluster's snapshots in a sentence.

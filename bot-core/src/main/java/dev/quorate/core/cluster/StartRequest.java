@@ -11,6 +11,7 @@ import java.util.Set;
 /// - `fullAt`: the quota at which the plan accepts a full database; `Long.MAX_VALUE` if it accepts none
 /// - `backup`: the directory on the host into which the plan has copied the data before a lone start
 /// - `pending`: what earlier steps will have done by then. Only planning has any; a run sees it on the hosts
+@Copyable
 public record StartRequest(
         Address host,
         Kind kind,
@@ -20,31 +21,10 @@ public record StartRequest(
         long fullAt,
         Optional<String> backup,
         Pending pending,
-        ApprovedVersion approved) {
+        ApprovedVersion approved)
+        implements StartRequestBuilder.With {
     public StartRequest {
         givenUp = Set.copyOf(givenUp);
-    }
-
-    /// A start for which there is no card yet. The card will announce an unknown version.
-    public StartRequest(
-            Address host,
-            Kind kind,
-            Optional<ClusterId> cluster,
-            int voters,
-            Set<Address> givenUp,
-            long fullAt,
-            Optional<String> backup,
-            Pending pending) {
-        this(
-                host,
-                kind,
-                cluster,
-                voters,
-                givenUp,
-                fullAt,
-                backup,
-                pending,
-                new ApprovedVersion(Optional.empty(), true));
     }
 
     /// The version of etcd that the card names, and whether it warns that a start has an unknown one.
@@ -84,7 +64,15 @@ public record StartRequest(
 
     private static StartRequest toRejoin(Address host, Optional<ClusterId> cluster, int voters) {
         return new StartRequest(
-                host, Kind.REJOIN, cluster, voters, Set.of(), Long.MAX_VALUE, Optional.empty(), Pending.NOTHING);
+                host,
+                Kind.REJOIN,
+                cluster,
+                voters,
+                Set.of(),
+                Long.MAX_VALUE,
+                Optional.empty(),
+                Pending.NOTHING,
+                new ApprovedVersion(Optional.empty(), true));
     }
 
     /// A start from the member's own data, for whoever has no plan.
@@ -106,18 +94,21 @@ public record StartRequest(
                 Set.of(),
                 Long.MAX_VALUE,
                 Optional.empty(),
-                Pending.NOTHING);
+                Pending.NOTHING,
+                new ApprovedVersion(Optional.empty(), true));
     }
 
     /// Returns the same start after these hosts have been restarted.
-    public StartRequest after(Set<Address> restarted) {
+    public StartRequest withRestarted(Set<Address> restarted) {
         var done = new Pending(restarted, Set.of(), Set.of(), Optional.empty());
-        return new StartRequest(host, kind, cluster, voters, givenUp, fullAt, backup, done, approved);
+        return withPending(done);
     }
 
     /// Returns the start that puts the member back as it was before a recovery, apart from these hosts.
     public StartRequest forRecoveryUndo(Optional<ClusterId> before, Set<Address> apartFrom) {
-        return new StartRequest(
-                host, Kind.UNDO_RECOVERY, before, voters, apartFrom, fullAt, Optional.empty(), pending, approved);
+        return withKind(Kind.UNDO_RECOVERY)
+                .withCluster(before)
+                .withGivenUp(apartFrom)
+                .withBackup(Optional.empty());
     }
 }

@@ -17,14 +17,14 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             var views = new ArrayList<>(seen.endpoints());
             var refused = EndpointView.Silence.REFUSED;
             views.replaceAll(view -> start.givenUp().contains(view.endpoint().address())
-                    ? new EndpointView.Silent(view.endpoint(), view.evidence(), refused, "it is on another side")
+                    ? EndpointView.Silent.of(view.endpoint(), view.evidence(), refused, "it is on another side")
                     : view);
-            seen = seen.with(views);
+            seen = seen.withEndpoints(views);
         }
     }
 
-    public StartSafety(ClusterState seen, Address host, ClusterId cluster, int voters) {
-        this(seen, StartRequest.toRejoin(host, cluster, voters));
+    public static StartSafety toRejoin(ClusterState seen, Address host, ClusterId cluster, int voters) {
+        return new StartSafety(seen, StartRequest.toRejoin(host, cluster, voters));
     }
 
     /// Why the data on a host must never vote again, whatever the other members do.

@@ -21,9 +21,6 @@ public sealed interface StartVerdict {
 
     /// etcd must stay stopped until something is put right.
     record Unsafe(Reason reason, String why, Remedy remedy) implements StartVerdict {
-        public Unsafe(Reason reason, String why, String instead) {
-            this(reason, why, Remedy.byHand(instead));
-        }
 
         public String instead() {
             return remedy.inOneLine();
@@ -32,8 +29,6 @@ public sealed interface StartVerdict {
 
     /// A fact is missing, which another observation may bring. etcd must stay stopped until then.
     record Unknown(String why, Remedy remedy) implements StartVerdict {
-        public Unknown(String why, String instead) {
-            this(why, Remedy.byHand(instead));
         }
     }
 

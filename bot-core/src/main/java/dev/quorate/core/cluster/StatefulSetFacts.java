@@ -12,6 +12,7 @@ import java.util.Optional;
 /// - `currentRevision`, `updateRevision`: of the template before a rollout, and of the newest
 /// - `service`: the headless Service that gives the pods their DNS names
 /// - `publishesUnready`: whether that Service has names for pods that are not ready; empty if it was not read
+@Copyable
 public record StatefulSetFacts(
         StatefulSetName name,
         Optional<String> context,
@@ -23,7 +24,8 @@ public record StatefulSetFacts(
         String currentRevision,
         String updateRevision,
         String service,
-        Optional<Boolean> publishesUnready) {
+        Optional<Boolean> publishesUnready)
+        implements StatefulSetFactsBuilder.With {
 
     /// Returns the lowest ordinal that gets no pod.
     public int endOrdinal() {
@@ -35,32 +37,5 @@ public record StatefulSetFacts(
         var quoted = context.map(ShellWords::quote);
         return "kubectl " + quoted.map(one -> "--context " + one + " ").orElse("") + "-n " + name.namespace() + " "
                 + arguments;
-    }
-
-    public StatefulSetFacts withPartition(int lowest) {
-        return copyWith(isOrdered, Optional.of(lowest), publishesUnready);
-    }
-
-    public StatefulSetFacts asParallel() {
-        return copyWith(false, partition, publishesUnready);
-    }
-
-    public StatefulSetFacts publishingUnready() {
-        return copyWith(isOrdered, partition, Optional.of(true));
-    }
-
-    private StatefulSetFacts copyWith(boolean isOrdered, Optional<Integer> partition, Optional<Boolean> publishes) {
-        return new StatefulSetFacts(
-                name,
-                context,
-                firstOrdinal,
-                replicas,
-                owner,
-                isOrdered,
-                partition,
-                currentRevision,
-                updateRevision,
-                service,
-                publishes);
     }
 }

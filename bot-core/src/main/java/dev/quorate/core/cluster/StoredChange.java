@@ -16,10 +16,6 @@ public record StoredChange(String key, long revision, long created, SortedMap<Lo
         recent = Collections.unmodifiableSortedMap(new TreeMap<>(recent));
     }
 
-    public StoredChange(String key, long revision, long created) {
-        this(key, revision, created, new TreeMap<>());
-    }
-
     public boolean creation() {
         return created == revision;
     }

@@ -50,7 +50,7 @@ public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long
         if (roles.voters().isEmpty() || !listed.containsAll(roles.voters())) {
             return database;
         }
-        return database.withMembers(database.members().stream()
+        return database.withMembersAndLearners(database.members().stream()
                 .filter(one -> roles.has(one.id()) || startsFromDatabase(database))
                 .map(one -> roles.voters().contains(one.id()) ? asVoter(one) : one)
                 .toList());

@@ -22,12 +22,12 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
         if (!(view.reading() instanceof EndpointView.Current(_, var own, _)) || own.size() != 1) {
             return Optional.empty();
         }
-        var silent = new EndpointView.Silent(
+        var silent = EndpointView.Silent.of(
                 view.endpoint(),
                 view.evidence(),
                 EndpointView.Silence.OTHER,
                 "it runs as a separate single-member cluster");
-        var rest = seen.with(seen.endpoints().stream()
+        var rest = seen.withEndpoints(seen.endpoints().stream()
                 .map(one -> one.equals(view) ? silent : one)
                 .toList());
         return rest.health() instanceof ClusterHealth.Clear health

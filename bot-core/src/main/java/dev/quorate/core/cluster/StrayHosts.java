@@ -32,7 +32,7 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
         var others = seen.answered().stream()
                 .filter(view -> !side.answers().contains(view))
                 .toList();
-        var rest = seen.with(seen.endpoints().stream()
+        var rest = seen.withEndpoints(seen.endpoints().stream()
                 .filter(view -> others.stream().noneMatch(view::equals))
                 .toList());
         if (others.isEmpty()

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 /// - `lastLines`: of the journal of a unit that is not up, the oldest first
 /// - `certificate`: what its etcd shows the other members, where a setting names a file
 /// - `strayPid`: an etcd that holds the unit's ports while the unit runs nothing, such as one started from a shell
+@Copyable
 public record Symptoms(
         List<AbsentMount> absentMounts,
         SortedSet<String> owners,
@@ -26,52 +27,18 @@ public record Symptoms(
         List<String> lastLines,
         Optional<Certificate> certificate,
         List<BlockedPort> blockedPorts,
-        Optional<Long> strayPid) {
-    public static final Symptoms NONE = new Symptoms(List.of(), new TreeSet<>(), "", 0, new TreeSet<>(), List.of());
-
-    public Symptoms(
-            List<AbsentMount> absentMounts,
-            SortedSet<String> owners,
-            String result,
-            long startSeconds,
-            SortedSet<String> scriptFlags,
-            List<String> lastLines) {
-        this(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, Optional.empty());
-    }
-
-    /// Creates symptoms of a host whose peer port was not tried.
-    public Symptoms(
-            List<AbsentMount> absentMounts,
-            SortedSet<String> owners,
-            String result,
-            long startSeconds,
-            SortedSet<String> scriptFlags,
-            List<String> lastLines,
-            Optional<Certificate> certificate) {
-        this(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, List.of());
-    }
-
-    /// Creates symptoms of a host without a stray etcd.
-    public Symptoms(
-            List<AbsentMount> absentMounts,
-            SortedSet<String> owners,
-            String result,
-            long startSeconds,
-            SortedSet<String> scriptFlags,
-            List<String> lastLines,
-            Optional<Certificate> certificate,
-            List<BlockedPort> blockedPorts) {
-        this(
-                absentMounts,
-                owners,
-                result,
-                startSeconds,
-                scriptFlags,
-                lastLines,
-                certificate,
-                blockedPorts,
-                Optional.empty());
-    }
+        Optional<Long> strayPid)
+        implements SymptomsBuilder.With {
+    public static final Symptoms NONE = new Symptoms(
+            List.of(),
+            new TreeSet<>(),
+            "",
+            0,
+            new TreeSet<>(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
 
     public Symptoms {
         blockedPorts = List.copyOf(blockedPorts);
@@ -81,47 +48,10 @@ public record Symptoms(
         lastLines = List.copyOf(lastLines);
     }
 
-    public Symptoms saying(List<String> lines) {
-        return new Symptoms(
-                absentMounts, owners, result, startSeconds, scriptFlags, lines, certificate, blockedPorts, strayPid);
-    }
-
-    public Symptoms ownedBy(SortedSet<String> users) {
-        return new Symptoms(
-                absentMounts, users, result, startSeconds, scriptFlags, lastLines, certificate, blockedPorts, strayPid);
-    }
-
-    /// Returns a copy with the blocked ports between this member and the others.
-    public Symptoms cutOffBy(List<BlockedPort> blocked) {
-        return new Symptoms(
-                absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blocked, strayPid);
-    }
-
-    public Symptoms showing(Certificate shown) {
-        return new Symptoms(
-                absentMounts,
-                owners,
-                result,
-                startSeconds,
-                scriptFlags,
-                lastLines,
-                Optional.of(shown),
-                blockedPorts,
-                strayPid);
-    }
-
-    public Symptoms withStrayPid(Optional<Long> pid) {
-        return new Symptoms(
-                absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blockedPorts, pid);
-    }
-
     /// The first certificate in a file. `names` are the addresses and host names that it is for, none where it only
     /// has a common name.
     public record Certificate(
             String path, Instant from, Instant until, SortedSet<String> names, Optional<CertificateChain> file) {
-        public Certificate(String path, Instant from, Instant until, SortedSet<String> names) {
-            this(path, from, until, names, Optional.empty());
-        }
 
         /// Returns a copy with all that its file holds.
         public Certificate in(Optional<CertificateChain> whole) {

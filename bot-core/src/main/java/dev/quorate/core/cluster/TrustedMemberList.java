@@ -127,6 +127,6 @@ record TrustedMemberList(List<Member> members, Optional<Copy> source) {
         var like = seen.endpoints().getFirst().endpoint();
         var client = new Url(like.scheme(), host.value(), like.port());
         var peer = Url.parse(entry.peerUrl()).orElse(client);
-        return new Member(entry.id(), entry.id().hex(), List.of(peer), List.of(client), entry.learner());
+        return Member.of(entry.id(), entry.id().hex(), List.of(peer), List.of(client), entry.learner());
     }
 }

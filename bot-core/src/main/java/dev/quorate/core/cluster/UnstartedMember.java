@@ -41,10 +41,10 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
         }
         var views = new ArrayList<>(seen.endpoints());
         views.replaceAll(view -> seen.nameOf(view).equals(host) && isStray(view, seen)
-                ? new EndpointView.Silent(
+                ? EndpointView.Silent.of(
                         view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs a cluster of its own")
                 : view);
-        return seen.with(views);
+        return seen.withEndpoints(views);
     }
 
     /// If the bot has never seen the cluster, a side with a higher revision may be the real one.

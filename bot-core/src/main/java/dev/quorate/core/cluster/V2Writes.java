@@ -12,7 +12,7 @@ public record V2Writes(DataPresence presence, List<LogEntry> entries, Shared sha
         entries = List.copyOf(entries);
     }
 
-    public V2Writes with(Shared found) {
+    public V2Writes withShared(Shared found) {
         return new V2Writes(presence, entries, found);
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /// - `resampled`: whether a second sample was tried, so that missing metrics are no accident
 /// - `gateway`: whether the member serves its JSON gateway, if that was tried
 /// - `launch`: how the member was started, if that was read
+@Copyable
 public record Vitals(
         Credentials credentials,
         Contact clientPort,
@@ -22,9 +23,19 @@ public record Vitals(
         boolean resampled,
         Contents contents,
         Optional<Boolean> gateway,
-        Optional<Launch> launch) {
+        Optional<Launch> launch)
+        implements VitalsBuilder.With {
 
-    public static final Vitals NONE = new Vitals(Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of());
+    public static final Vitals NONE = new Vitals(
+            Credentials.NONE,
+            new Contact.Untried(),
+            Optional.empty(),
+            List.of(),
+            new Contact.Untried(),
+            false,
+            Contents.UNKNOWN,
+            Optional.empty(),
+            Optional.empty());
 
     /// What can be asked for.
     public enum Part {
@@ -62,60 +73,6 @@ public record Vitals(
         samples = List.copyOf(samples);
     }
 
-    public Vitals(Credentials credentials, Contact clientPort, Optional<Denial> denial, List<Metrics> samples) {
-        this(credentials, clientPort, denial, samples, new Contact.Untried(), false);
-    }
-
-    public Vitals(
-            Credentials credentials,
-            Contact clientPort,
-            Optional<Denial> denial,
-            List<Metrics> samples,
-            Contact peerPort,
-            boolean resampled) {
-        this(credentials, clientPort, denial, samples, peerPort, resampled, Contents.UNKNOWN);
-    }
-
-    public Vitals(
-            Credentials credentials,
-            Contact clientPort,
-            Optional<Denial> denial,
-            List<Metrics> samples,
-            Contact peerPort,
-            boolean resampled,
-            Contents contents) {
-        this(credentials, clientPort, denial, samples, peerPort, resampled, contents, Optional.empty());
-    }
-
-    public Vitals(
-            Credentials credentials,
-            Contact clientPort,
-            Optional<Denial> denial,
-            List<Metrics> samples,
-            Contact peerPort,
-            boolean resampled,
-            Contents contents,
-            Optional<Boolean> gateway) {
-        this(credentials, clientPort, denial, samples, peerPort, resampled, contents, gateway, Optional.empty());
-    }
-
-    public Vitals withLaunch(Optional<Launch> read) {
-        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, contents, gateway, read);
-    }
-
-    public Vitals holding(Contents found) {
-        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, found, gateway, launch);
-    }
-
-    public Vitals withGateway(Optional<Boolean> served) {
-        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, contents, served, launch);
-    }
-
-    /// Replaces the samples, for a decision that must rest on the newest.
-    public Vitals sampled(List<Metrics> now) {
-        return new Vitals(credentials, clientPort, denial, now, peerPort, resampled, contents, gateway, launch);
-    }
-
     public Optional<Metrics> latest() {
         return samples.isEmpty() ? Optional.empty() : Optional.of(samples.getLast());
     }
@@ -136,11 +93,7 @@ public record Vitals(
     public Vitals completedBy(Vitals later) {
         var port = later.clientPort instanceof Contact.Untried ? clientPort : later.clientPort;
         var denied = later.denial.or(() -> denial);
-        return new Vitals(later.credentials, port, denied, samples, peerPort, resampled, contents, gateway, launch);
-    }
-
-    public Vitals showingPeers(Contact peer) {
-        return new Vitals(credentials, clientPort, denial, samples, peer, resampled).withGateway(gateway);
+        return withCredentials(later.credentials).withClientPort(port).withDenial(denied);
     }
 
     /// Returns this reading with the last sample of an earlier one, and its certificates if this has none.
@@ -150,10 +103,16 @@ public record Vitals(
                 : Stream.concat(earlier.latest().stream(), latest().stream()).toList();
         var port = clientPort instanceof Contact.Untried ? earlier.clientPort : clientPort;
         var peer = peerPort instanceof Contact.Untried ? earlier.peerPort : peerPort;
-        return new Vitals(credentials, port, denial, both, peer, resampled);
+        // Only some polls read the rest, so a finding that rests on it would come and go.
+        return withClientPort(port)
+                .withSamples(both)
+                .withPeerPort(peer)
+                .withContents(Contents.UNKNOWN)
+                .withGateway(Optional.empty())
+                .withLaunch(Optional.empty());
     }
 
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {
-        return new Vitals(credentials, clientPort, denial, all, peer, true, contents, gateway, launch);
+        return withSamples(all).withPeerPort(peer).withResampled(true);
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -44,6 +45,8 @@ final class ExplainParser {
                 rest.cluster().map(ClusterName::new),
                 List.of(),
                 plans.stream().findFirst(),
-                steps);
+                steps,
+                Optional.empty(),
+                ParsedCommand.Guess.NONE);
     }
 }

@@ -85,7 +85,13 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
         var steps = findSteps();
         if (!steps.isEmpty() && (isQuestion() || sentence.clauses().size() == 1)) {
             return Optional.of(new ParsedCommand.Inquiry(
-                    Topic.PLAN, sentence.cluster(), sentence.members(), Optional.empty(), steps));
+                    Topic.PLAN,
+                    sentence.cluster(),
+                    sentence.members(),
+                    Optional.empty(),
+                    steps,
+                    Optional.empty(),
+                    ParsedCommand.Guess.NONE));
         }
         return Optional.empty();
     }

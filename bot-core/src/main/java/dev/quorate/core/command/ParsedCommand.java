@@ -53,14 +53,6 @@ public sealed interface ParsedCommand {
             Optional<ErrorPaste> paste,
             Guess guess)
             implements ParsedCommand {
-        Inquiry(
-                Topic topic,
-                Optional<ClusterName> cluster,
-                List<Target> members,
-                Optional<String> plan,
-                List<Integer> steps) {
-            this(topic, cluster, members, plan, steps, Optional.empty(), Guess.NONE);
-        }
 
         public Inquiry {
             members = List.copyOf(members);

@@ -261,7 +261,8 @@ record Sentence(
 
     /// Returns the question about this topic, with the cluster and the members that are named.
     ParsedCommand.Inquiry inquire(Topic topic) {
-        return new ParsedCommand.Inquiry(topic, cluster, members(), Optional.empty(), List.of());
+        return new ParsedCommand.Inquiry(
+                topic, cluster, members(), Optional.empty(), List.of(), Optional.empty(), ParsedCommand.Guess.NONE);
     }
 
     /// Returns the question about the state of the cluster that a pasted error stands for.

@@ -70,12 +70,14 @@ public final class EtcdDatabase {
             var change = last.isPresent()
                     ? toChange(last.get(), newest, readRecentKeys(keys))
                     : Optional.<StoredChange>empty();
-            var end = new DatabaseEnd(Math.max(newest, compacted), index, change)
-                    .withOldest(tryReadOldest(keys, compacted > 0), compacted > 0)
-                    .withMembers(tryReadMembers(bolt))
-                    .alarmed(readAlarms(bolt))
-                    .lackingLogin(lacksLogin(bolt))
-                    .withSize(bolt.allocatedBytes())
+            var end = DatabaseEnd.of(Math.max(newest, compacted), index)
+                    .withNewest(change)
+                    .withOldest(tryReadOldest(keys, compacted > 0))
+                    .withCompacted(compacted > 0)
+                    .withMembersAndLearners(tryReadMembers(bolt))
+                    .withAlarms(readAlarms(bolt))
+                    .withLacksLogin(lacksLogin(bolt))
+                    .withBytes(bolt.allocatedBytes())
                     .withClusterVersion(tryReadVersion(bolt));
             return new Found(StoredMembership.correctRoles(readConfState(meta), end));
         } catch (CorruptFileException e) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.TreeMap;
 
 /// `mvccpb.KeyValue{key=1, create_revision=2, mod_revision=3, version=4, value=5, lease=6}`.
 public record KeyValueFields(
@@ -61,6 +62,6 @@ public record KeyValueFields(
         var fields = ProtobufFields.of(stored);
         var key = new byte[fields.bytes(1).remaining()];
         fields.bytes(1).get(key);
-        return new StoredChange(HexFormat.of().formatHex(key), revision, fields.number(2));
+        return new StoredChange(HexFormat.of().formatHex(key), revision, fields.number(2), new TreeMap<>());
     }
 }

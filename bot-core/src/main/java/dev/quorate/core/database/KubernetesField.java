@@ -65,7 +65,7 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
 
     /// Returns a copy in which this field has that value, or is absent if the value is [#EMPTY]. Of protobuf, it keeps
     /// only texts and messages.
-    KubernetesField with(int number, String name, KubernetesField value) {
+    KubernetesField withField(int number, String name, KubernetesField value) {
         if (isJson || value.isJson) {
             return withJson('"' + name + '"', KeyValueFields.toText(value.bytes));
         }

@@ -137,7 +137,7 @@ public record KubernetesValue(ByteBuffer value) {
     }
 
     public KubernetesValue withLastScheduleTime(Instant time) {
-        return withStatus(status().with(4, "lastScheduleTime", KubernetesField.ofTime(time, object().isJson())));
+        return withStatus(status().withField(4, "lastScheduleTime", KubernetesField.ofTime(time, object().isJson())));
     }
 
     /// Keeps its own status if the other is stored in another format.
@@ -151,16 +151,17 @@ public record KubernetesValue(ByteBuffer value) {
     }
 
     private KubernetesField withoutStatus() {
-        return object().with(3, "status", KubernetesField.EMPTY)
-                .with(1, "metadata", metadata().with(17, "managedFields", KubernetesField.EMPTY));
+        return object().withField(3, "status", KubernetesField.EMPTY)
+                .withField(1, "metadata", metadata().withField(17, "managedFields", KubernetesField.EMPTY));
     }
 
     private KubernetesValue withStatus(KubernetesField status) {
-        var object = object().with(3, "status", status);
+        var object = object().withField(3, "status", status);
         if (object.isJson()) {
             return new KubernetesValue(object.bytes());
         }
-        var envelope = KeyValueFields.toText(envelope().with(2, "raw", object).bytes());
+        var envelope =
+                KeyValueFields.toText(envelope().withField(2, "raw", object).bytes());
         return new KubernetesValue(StandardCharsets.ISO_8859_1.encode(PROTOBUF_START + envelope));
     }
 

@@ -79,15 +79,7 @@ public record FailedReads(ClusterState seen) {
                 new Cure.ByHand("I can repair " + earlier.view().address()
                         + " only when it answers me over SSH. Check its load, and that of my own machine."),
                 new Cure.Command("Then I can plan the repair.", BotCommand.DIAGNOSE));
-        return new Finding(
-                cause.code(),
-                cause.severity(),
-                cause.subject(),
-                cause.summary(),
-                evidence,
-                cause.meaning(),
-                cures,
-                cause.keepStopped());
+        return cause.withEvidence(evidence).withCures(cures);
     }
 
     /// Says when a cause was seen, if this observation alone does not show it.
@@ -191,9 +183,11 @@ public record FailedReads(ClusterState seen) {
                 .data()
                 .filter(_ -> exam.unread().contains(HostExam.Part.STORED_DATA))
                 .flatMap(old -> view.data()
-                        .map(now -> old.damaged() ? now.damaged(old.database()) : now.with(old.end(), old.database()))
+                        .map(now -> old.damaged()
+                                ? now.damaged(old.database())
+                                : now.withLogAndDatabase(old.end(), old.database()))
                         .map(now -> now.withV2(old.v2())))
-                .map(view.facts()::with)
+                .map(view.facts()::withDataDirectory)
                 .orElse(view.facts());
         return new HostReading(
                 earlier.at(), new HostView.Reached(host, view.evidence(), facts), exam.completedBy(earlier.exam()));
@@ -201,7 +195,7 @@ public record FailedReads(ClusterState seen) {
 
     private List<Finding> detectWith(HostReading reading) {
         var host = reading.view().address();
-        var completed = seen.with(reading.view()).with(seen.exam().withHost(host, reading.exam()));
+        var completed = seen.replaceHost(reading.view()).withExam(seen.exam().withHost(host, reading.exam()));
         return causesOn(host, Detectors.runAll(completed));
     }
 

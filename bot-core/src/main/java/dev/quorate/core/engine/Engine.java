@@ -166,7 +166,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new ReturnedKeysChecker(revisionTracker, store.auditRecord(), () -> snapshots, keyWork, clock);
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
-            var scheduled = seen.with(snapshots.scheduleState(seen.name()));
+            var scheduled = seen.withSchedule(snapshots.scheduleState(seen.name()));
             var withPast = addHandedOver(returnedKeys.addHistoryAndSave(scheduled, cluster));
             return members.follow(OpenRuns.addTo(withPast, recorder), cluster);
         };
@@ -196,8 +196,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 clock);
         watch = new Watch(clusters(), watchSettings, environment, quiets, incidents, paging);
         // Questions and plans complete their observation here, so that both know the same of lost data.
-        UnaryOperator<ClusterState> withHistory = seen -> adviceMemory.addTo(
-                watch.addHostReadings(remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))))));
+        UnaryOperator<ClusterState> withHistory = seen -> adviceMemory.addTo(watch.addHostReadings(
+                remembering.apply(seen.withExam(seen.exam().withPast(watch.past(seen.name()))))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
         var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
         var botQuestions = new BotQuestionHandler(
@@ -409,7 +409,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private ClusterState addHandedOver(ClusterState seen) {
         var needsNoRestore = seen.health() instanceof ClusterHealth.Clear
                 && seen.lineage().continuity().openBreak().isEmpty();
-        return needsNoRestore ? seen : seen.with(seen.schedule().withHandedOver(snapshots.findHandedOver(seen.name())));
+        return needsNoRestore
+                ? seen
+                : seen.withSchedule(seen.schedule().withHandedOver(snapshots.findHandedOver(seen.name())));
     }
 
     /// Creates the scheduler of snapshots, and lets observations and restores use it.

@@ -20,31 +20,9 @@ public record EngineParts(
         CheckpointRecipients witness,
         Clock clock,
         RateLimit rateLimit) {
-    /// Uses the standard rate limit.
-    public EngineParts(
-            List<ClusterPorts> clusters,
-            List<Runbook> runbooks,
-            ApprovalPolicy policy,
-            People people,
-            Store store,
-            CheckpointRecipients recipients,
-            Clock clock) {
-        this(clusters, runbooks, policy, people, store, recipients, clock, RateLimit.standard());
-    }
 
     public EngineParts {
         clusters = List.copyOf(clusters);
         runbooks = List.copyOf(runbooks);
-    }
-
-    /// Without a witness.
-    public EngineParts(
-            List<ClusterPorts> clusters,
-            List<Runbook> runbooks,
-            ApprovalPolicy policy,
-            People people,
-            Store store,
-            Clock clock) {
-        this(clusters, runbooks, policy, people, store, CheckpointRecipients.NOBODY, clock);
     }
 }

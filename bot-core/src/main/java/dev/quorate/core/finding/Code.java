@@ -24,7 +24,7 @@ public record Code(String id, Layer layer, Severity severity) {
 
     /// Begins a finding of this kind. `summary` is one sentence that names the subject and the cause.
     public Finding at(Subject subject, String summary) {
-        return new Finding(this, severity, subject, summary, List.of(), "", List.of());
+        return new Finding(this, severity, subject, summary, List.of(), "", List.of(), Set.of());
     }
 
     public Finding on(Address host, String summary) {

@@ -2,6 +2,7 @@ package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Copyable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 /// - `meaning`: what follows from it for clients and for the data; may be empty
 /// - `cures`: in the order to follow them, the mildest first
 /// - `keepStopped`: the hosts on which its words forbid a start of etcd. No cure of the same answer starts them
+@Copyable
 public record Finding(
         Code code,
         Severity severity,
@@ -21,7 +23,8 @@ public record Finding(
         List<Clue> evidence,
         String meaning,
         List<Cure> cures,
-        Set<Address> keepStopped) {
+        Set<Address> keepStopped)
+        implements FindingBuilder.With {
 
     public Finding {
         keepStopped = Set.copyOf(keepStopped);
@@ -29,20 +32,9 @@ public record Finding(
         cures = List.copyOf(cures);
     }
 
-    public Finding(
-            Code code,
-            Severity severity,
-            Subject subject,
-            String summary,
-            List<Clue> evidence,
-            String meaning,
-            List<Cure> cures) {
-        this(code, severity, subject, summary, evidence, meaning, cures, Set.of());
-    }
-
     /// For a finding that says to keep etcd stopped on these hosts.
     public Finding keepingStopped(Collection<Address> hosts) {
-        return new Finding(code, severity, subject, summary, evidence, meaning, cures, Set.copyOf(hosts));
+        return withKeepStopped(Set.copyOf(hosts));
     }
 
     public Finding shownBy(Clue... more) {
@@ -51,11 +43,11 @@ public record Finding(
 
     public Finding shownBy(List<Clue> more) {
         var all = Stream.concat(evidence.stream(), more.stream()).toList();
-        return new Finding(code, severity, subject, summary, all, meaning, cures, keepStopped);
+        return withEvidence(all);
     }
 
     public Finding meaning(String sentences) {
-        return new Finding(code, severity, subject, summary, evidence, sentences, cures, keepStopped);
+        return withMeaning(sentences);
     }
 
     public Finding curedBy(Cure... more) {
@@ -64,20 +56,16 @@ public record Finding(
 
     public Finding curedBy(List<? extends Cure> more) {
         var all = Stream.<Cure>concat(cures.stream(), more.stream()).toList();
-        return new Finding(code, severity, subject, summary, evidence, meaning, all, keepStopped);
+        return withCures(all);
     }
 
     public Finding as(Severity other) {
-        return new Finding(code, other, subject, summary, evidence, meaning, cures, keepStopped);
+        return withSeverity(other);
     }
 
     /// Returns a copy with only those cures that fit.
     public Finding keeping(Predicate<Cure> fits) {
         return withCures(cures.stream().filter(fits).toList());
-    }
-
-    public Finding withCures(List<Cure> others) {
-        return new Finding(code, severity, subject, summary, evidence, meaning, others, keepStopped);
     }
 
     /// Its cures, with each choice spelled out.
@@ -92,7 +80,7 @@ public record Finding(
 
     public Finding withoutLogs() {
         var own = evidence.stream().filter(clue -> !clue.quoted()).toList();
-        return new Finding(code, severity, subject, summary, own, meaning, cures, keepStopped);
+        return withEvidence(own);
     }
 
     /// The commands of the chat among its cures. Those that depend on a question are left out, so they get no button.

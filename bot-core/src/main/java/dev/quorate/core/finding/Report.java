@@ -1,5 +1,6 @@
 package dev.quorate.core.finding;
 
+import dev.quorate.core.cluster.Copyable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +11,15 @@ import java.util.stream.Collectors;
 /// - `buttons`: commands that a click sends
 /// - `moreFollows`: a second report will come, so a script should wait for it
 
+@Copyable
 public record Report(
         Verdict verdict,
         List<Row> rows,
         List<Finding> findings,
         List<String> buttons,
         Optional<Attachment> file,
-        boolean moreFollows) {
+        boolean moreFollows)
+        implements ReportBuilder.With {
 
     /// NONE is for an answer that does not judge the cluster.
     public enum Verdict {
@@ -81,35 +84,31 @@ public record Report(
         return new Report(Verdict.NONE, rows, List.of(), List.of(), Optional.empty(), false);
     }
 
-    public Report withRows(List<Row> others) {
-        return new Report(verdict, others, findings, buttons, file, moreFollows);
-    }
-
     public Report judging(boolean healthy) {
-        return new Report(healthy ? Verdict.HEALTHY : Verdict.UNHEALTHY, rows, findings, buttons, file, moreFollows);
+        return withVerdict(healthy ? Verdict.HEALTHY : Verdict.UNHEALTHY);
     }
 
     public Report about(List<Finding> found) {
-        return new Report(verdict, rows, found, buttons, file, moreFollows);
+        return withFindings(found);
     }
 
     public Report offering(List<String> commands) {
-        return new Report(verdict, rows, findings, commands, file, moreFollows);
+        return withButtons(commands);
     }
 
     public Report attaching(Attachment attachment) {
-        return new Report(verdict, rows, findings, buttons, Optional.of(attachment), moreFollows);
+        return withFile(Optional.of(attachment));
     }
 
     public Report toBeContinued() {
-        return new Report(verdict, rows, findings, buttons, file, true);
+        return withMoreFollows(true);
     }
 
     /// Returns the report for a chat that would show its file to the whole room.
     public Report withoutFile() {
         var kept = new ArrayList<>(rows);
         file.ifPresent(_ -> kept.add(Row.text("To get all lines as a file, ask me in a direct message.")));
-        return new Report(verdict, kept, findings, buttons, Optional.empty(), moreFollows);
+        return withRows(kept).withFile(Optional.empty());
     }
 
     /// Returns the quoted rows that are confidential: all but the evidence of a named cause.
@@ -136,7 +135,7 @@ public record Report(
             }
         }
         var shown = findings.stream().map(Finding::forRoom).toList();
-        return new Report(verdict, kept, shown, buttons, Optional.empty(), moreFollows);
+        return withRows(kept).withFindings(shown).withFile(Optional.empty());
     }
 
     /// Returns the report for somebody who may not read the hosts' logs.
@@ -147,7 +146,7 @@ public record Report(
             kept.add(Row.text("I show logs only to people who are listed in my configuration."));
         }
         var unquoted = findings.stream().map(Finding::withoutLogs).toList();
-        return new Report(verdict, kept, unquoted, buttons, Optional.empty(), moreFollows);
+        return withRows(kept).withFindings(unquoted).withFile(Optional.empty());
     }
 
     public String text() {

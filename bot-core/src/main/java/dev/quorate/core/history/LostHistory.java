@@ -2,6 +2,7 @@ package dev.quorate.core.history;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.MemberId;
@@ -15,32 +16,30 @@ import java.util.stream.Stream;
 
 /// A break as it is stored: the last mark of the history that the cluster has left. [HistoryBreak] explains the other
 /// components.
+@Copyable
 public record LostHistory(
         HistoryMark mark,
         Sighting found,
         Instant latest,
         HistoryBreak.Sign sign,
         HistoryBreak.Fork fork,
-        Set<MemberId> holders) {
+        Set<MemberId> holders)
+        implements LostHistoryBuilder.With {
     public LostHistory {
         holders = Set.copyOf(holders);
-    }
-
-    public LostHistory heldBy(Set<MemberId> members) {
-        return new LostHistory(mark, found, latest, sign, fork, members);
     }
 
     /// The cluster was seen to have all keys and values of this revision.
     public LostHistory sharedUpTo(long revision) {
         var shared = Math.max(revision, fork.lastShared());
         var later = new HistoryBreak.Fork(shared, Math.max(fork.firstLost(), shared + 1), fork.notBefore());
-        return new LostHistory(mark, found, latest, sign, later, holders);
+        return withFork(later);
     }
 
     /// Forgets the histories between the first loss and the last, once the present one was compared.
     public LostHistory foundAgainIn(Sighting present) {
         var again = new Sighting(present.cluster(), present.revision(), present.index(), latest);
-        return new LostHistory(mark, again, latest, sign, fork, holders);
+        return withFound(again);
     }
 
     /// Whether the cluster has all of this history that the bot has seen, saved or logged. A member that is down may
@@ -78,7 +77,7 @@ public record LostHistory(
     /// The cluster has lost data once more. The first loss stays the one that people are told about.
     public LostHistory repeatedAt(Instant now) {
         var later = now.isAfter(latest) ? now : latest.plusMillis(1);
-        return new LostHistory(mark, found, later, sign, fork, holders);
+        return withLatest(later);
     }
 
     /// Returns the break as detectors and runbooks see it. `present` is the mark of what the cluster serves since.

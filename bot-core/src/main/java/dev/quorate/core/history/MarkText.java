@@ -113,7 +113,7 @@ public record MarkText(String text) {
         return seen.cluster().hex() + " " + seen.revision() + " " + seen.index() + " " + seen.at();
     }
 
-    public String after() {
+    public String readAfter() {
         return only("after").getFirst();
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.StoredChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// All keys that were created before a revision and still existed when they were read. Within one history this set
@@ -56,7 +57,7 @@ public record OldestKeys(Map<String, Long> created, long before, boolean isFull)
             return Optional.empty();
         }
         long revision = first.get().getValue();
-        var creation = new StoredChange(first.get().getKey(), revision, revision);
+        var creation = new StoredChange(first.get().getKey(), revision, revision, new TreeMap<>());
         if (KeyEvidence.of(creation).compareWith(member) == Shared.NO) {
             return Optional.of(revision);
         }

@@ -43,7 +43,7 @@ public record Incident(List<IncidentEntry> entries) {
         return new Incident(List.of(new IncidentEntry(id, 1, at, opened)));
     }
 
-    public Incident with(Instant at, IncidentEvent event) {
+    public Incident append(Instant at, IncidentEvent event) {
         var next = new IncidentEntry(id(), entries.size() + 1L, at, event);
         return new Incident(Stream.concat(entries.stream(), Stream.of(next)).toList());
     }

@@ -37,10 +37,6 @@ public sealed interface IncidentEvent {
             faults = List.copyOf(faults);
         }
 
-        public Assessed(Service service, Quorum quorum, List<IncidentFault> faults) {
-            this(service, quorum, faults, Optional.empty());
-        }
-
         /// When this state began. That is never before `earliest`, the start of the state that it ends.
         public Instant findStart(Instant recorded, Instant earliest) {
             return since.map(seen -> seen.isBefore(earliest) ? earliest : seen).orElse(recorded);

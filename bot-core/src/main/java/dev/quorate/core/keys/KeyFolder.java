@@ -29,7 +29,7 @@ public record KeyFolder(Path path) {
     /// with deletions stays for good, because it explains why later snapshots have fewer keys.
     public static final Duration JOURNAL_LIFETIME = Duration.ofDays(7);
 
-    public static KeyFolder beside(SnapshotFolder snapshots) {
+    public static KeyFolder of(SnapshotFolder snapshots) {
         return new KeyFolder(snapshots.path().resolve("keys"));
     }
 

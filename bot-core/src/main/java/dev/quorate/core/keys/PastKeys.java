@@ -76,7 +76,7 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
 
     /// Returns the keys as later plans have left them, the last of which comes first. People want nothing back that
     /// they have reverted.
-    public PastKeys after(List<Action.OnKeys> plans) {
+    public PastKeys withPlansApplied(List<Action.OnKeys> plans) {
         Source changed = (selection, collector) -> {
             var named = new KeyNameSet();
             for (var plan : plans) {

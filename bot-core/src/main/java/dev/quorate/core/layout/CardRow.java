@@ -50,8 +50,8 @@ public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Str
                 .toList();
     }
 
-    CardRow(String label, Line text) {
-        this(label, List.of(text), false, Map.of());
+    static CardRow of(String label, Line text) {
+        return new CardRow(label, List.of(text), false, Map.of());
     }
 
     /// Returns the row for a chat without columns.

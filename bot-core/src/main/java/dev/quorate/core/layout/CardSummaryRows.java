@@ -64,7 +64,7 @@ record CardSummaryRows(Card card) {
             statedLossRow().ifPresent(rows::add);
             membersRow()
                     .map(row -> isFragile()
-                            ? new CardRow(row.label(), row.parts().getFirst().and(". " + FRAGILE))
+                            ? CardRow.of(row.label(), row.parts().getFirst().and(". " + FRAGILE))
                             : row)
                     .ifPresent(rows::add);
             rows.addAll(progressRows());
@@ -160,7 +160,7 @@ record CardSummaryRows(Card card) {
         rows.addAll(remarkRows("Patroni", Remark.Kind.PATRONI));
         rows.addAll(remarkRows("Kubernetes", Remark.Kind.KUBERNETES));
         rows.addAll(remarkRows("Untested", Remark.Kind.UNTESTED));
-        card.request().explainApprovals().ifPresent(why -> rows.add(new CardRow("Rule", Line.of(why))));
+        card.request().explainApprovals().ifPresent(why -> rows.add(CardRow.of("Rule", Line.of(why))));
         return withPodNames(rows);
     }
 
@@ -231,9 +231,9 @@ record CardSummaryRows(Card card) {
         var rows = new ArrayList<>(riskRowsAround(summary));
         var now = HealthText.describeHiddenQuorum(plan(), plan().start().quorum())
                 .orElseGet(() -> CardSymbols.drawMembers(plan().start()));
-        rows.add(new CardRow(NOW_LABEL, Line.of(now)));
+        rows.add(CardRow.of(NOW_LABEL, Line.of(now)));
         if (!after.equals(now)) {
-            rows.add(new CardRow(AFTER_LABEL, Line.of(after)));
+            rows.add(CardRow.of(AFTER_LABEL, Line.of(after)));
         }
         return rows;
     }
@@ -272,7 +272,7 @@ record CardSummaryRows(Card card) {
         }
         membersRow().ifPresent(rows::add);
         var risk = (isFragile() ? FRAGILE + " " : "") + new PlanRiskText(plan()).describeIrreversible();
-        rows.addAll(riskRowsAround(new CardRow(RISK_LABEL, Line.fromProse(risk))));
+        rows.addAll(riskRowsAround(CardRow.of(RISK_LABEL, Line.fromProse(risk))));
         rows.addAll(progressRows());
         rows.add(reasonRow(Optional.empty()));
         rows.addAll(voteRows());
@@ -299,14 +299,14 @@ record CardSummaryRows(Card card) {
             latestStatusRow().ifPresent(rows::add);
         }
         if (card.state() == RunState.PAUSED) {
-            rows.add(new CardRow(
+            rows.add(CardRow.of(
                     "Next", Line.of("Quorate is shutting down. The run continues when Quorate starts again.")));
         }
         if (card.state().isUnderWay() && !card.now().abort().isEmpty()) {
             var onward = card.state() == RunState.STOPPED
                     ? "`resume` continues with the next step. "
                     : "`retry` checks the step again, and repeats it if needed. ";
-            rows.add(new CardRow("Choose", Line.fromProse(onward + card.now().abort())));
+            rows.add(CardRow.of("Choose", Line.fromProse(onward + card.now().abort())));
         }
         return rows;
     }
@@ -314,11 +314,11 @@ record CardSummaryRows(Card card) {
     /// A missing reason is mentioned only while somebody has to give one.
     private Optional<CardRow> nextStepRow() {
         if (card.state() == RunState.WAITING && CardButtons.needsReason(card)) {
-            return Optional.of(new CardRow("Next", Line.of("To approve it, you must give a reason.")));
+            return Optional.of(CardRow.of("Next", Line.of("To approve it, you must give a reason.")));
         }
         var again = "For a new plan, say `ask again " + card.digest().brief() + "`.";
         return card.state() == RunState.EXPIRED || card.state() == RunState.VOID
-                ? Optional.of(new CardRow("Next", Line.fromProse(again)))
+                ? Optional.of(CardRow.of("Next", Line.fromProse(again)))
                 : Optional.empty();
     }
 
@@ -345,7 +345,7 @@ record CardSummaryRows(Card card) {
         var lead = cause.or(() -> advised).map(Remark::words).orElse("");
         var reason = plan().ask().reason();
         if (lead.isEmpty() && reason.isEmpty()) {
-            return new CardRow("Asked by", Line.of(asker));
+            return CardRow.of("Asked by", Line.of(asker));
         }
         var withoutReason = advised.isPresent() ? " asked for a repair that I suggest." : " asked for this plan.";
         var text = Line.fromProse(lead.isEmpty() ? "" : Sentences.withFullStop(lead) + " ")
@@ -366,13 +366,13 @@ record CardSummaryRows(Card card) {
                         .orElseGet(() -> !card.mark().isUndo() && seen.equals(expected.quorum())
                                 ? CardSymbols.drawMembers(expected)
                                 : CardSymbols.drawMembers(seen)))
-                .map(words -> new CardRow(card.state().isOver() ? "At the end" : NOW_LABEL, Line.of(words)));
+                .map(words -> CardRow.of(card.state().isOver() ? "At the end" : NOW_LABEL, Line.of(words)));
     }
 
     private Optional<CardRow> latestStatusRow() {
         return card.last().isBlank()
                 ? Optional.empty()
-                : Optional.of(new CardRow(
+                : Optional.of(CardRow.of(
                         "Latest", Line.of("").andTime(card.updated()).and(" ").and(Line.fromProse(latestStatus()))));
     }
 
@@ -387,7 +387,7 @@ record CardSummaryRows(Card card) {
                 .map(CardSummaryRows::voteRow)
                 .toList());
         if (card.votes().size() > MAX_VOTES) {
-            rows.add(new CardRow("Votes", Line.of((card.votes().size() - MAX_VOTES) + " more are in the thread.")));
+            rows.add(CardRow.of("Votes", Line.of((card.votes().size() - MAX_VOTES) + " more are in the thread.")));
         }
         return withPodNames(rows);
     }
@@ -397,9 +397,9 @@ record CardSummaryRows(Card card) {
         return switch (vote) {
             case Vote.Yes yes -> {
                 var reason = yes.reason().map(why -> ": \"" + why + "\"").orElse("");
-                yield new CardRow("Approved", who.andTime(yes.at()).and(reason));
+                yield CardRow.of("Approved", who.andTime(yes.at()).and(reason));
             }
-            case Vote.No no -> new CardRow("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
+            case Vote.No no -> CardRow.of("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
         };
     }
 

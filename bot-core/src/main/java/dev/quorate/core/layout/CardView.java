@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.PodNames;
@@ -25,13 +26,15 @@ import java.util.stream.Stream;
 /// - `facts`: what people decide from, with every warning; `details`: all steps in phases, and the other remarks
 /// - `heading`: stands above the details once they hold the whole plan. The facts are then about the present
 /// - `missing`: says which warnings, steps and notes did not fit. Then only a reader of the whole plan can approve
+@Copyable
 public record CardView(
         String title,
         Line status,
         List<CardRow> facts,
         Optional<Line> heading,
         List<CardRow> details,
-        Optional<Line> missing) {
+        Optional<Line> missing)
+        implements CardViewBuilder.With {
     /// Nobody reads more steps than these on a card.
     private static final int MAX_STEPS = 100;
 
@@ -255,8 +258,7 @@ public record CardView(
 
     /// Returns the same card for a plan that nobody is asked to approve.
     public CardView asPreview() {
-        return new CardView(
-                title, Line.of("This only shows the plan. Nothing runs."), facts, heading, details, missing);
+        return withStatus(Line.of("This only shows the plan. Nothing runs."));
     }
 
     public boolean showsAll() {
@@ -328,7 +330,7 @@ public record CardView(
         var summary = new CardSummaryRows(card);
         if (summary.isBeforeFirstChange()) {
             summary.notesBelow(facts).stream()
-                    .map(note -> new CardRow("Note", note).withPodNames(names))
+                    .map(note -> CardRow.of("Note", note).withPodNames(names))
                     .forEach(note -> details.add(new DetailRow(note, List.of())));
         }
         return details;

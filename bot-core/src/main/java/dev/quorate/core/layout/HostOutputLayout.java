@@ -66,7 +66,7 @@ public final class HostOutputLayout {
     /// Returns the final message of a step: its [LogExcerpt], and a file with every line.
     public static MessageLayout excerpt(Notice.HostLines about, List<String> all, MessageSizeLimits limits) {
         var layout = excerpt(about, all, all.size(), limits);
-        return new MessageLayout(layout.lines(), layout.columns(), true, Optional.of(outputFile(about, all)));
+        return layout.withFile(Optional.of(outputFile(about, all)));
     }
 
     /// Returns the excerpt for a file that is sent separately. `some` holds the first and the last of `total` lines,
@@ -102,7 +102,7 @@ public final class HostOutputLayout {
 
     /// Only what is shown of a line counts.
     private static LogLine parse(String line) {
-        return new LogLine(Instant.EPOCH, line.substring(0, Math.min(MAX_LINE_CHARS, line.length())));
+        return LogLine.ofEtcd(Instant.EPOCH, line.substring(0, Math.min(MAX_LINE_CHARS, line.length())));
     }
 
     /// Returns a key that is equal for lines that differ only in their numbers.

@@ -24,11 +24,7 @@ public record Line(List<Span> spans) {
     }
 
     /// `second` is the epoch second of a span that shows a time.
-    public record Span(String text, Style style, long second) {
-        public Span(String text, Style style) {
-            this(text, style, 0);
-        }
-    }
+    public record Span(String text, Style style, long second) {}
 
     public Line {
         spans = List.copyOf(spans);
@@ -105,8 +101,8 @@ public record Line(List<Span> spans) {
     Line withPodNames(PodNames names) {
         return new Line(spans.stream()
                 .map(span -> switch (span.style()) {
-                    case PLAIN, BOLD -> new Span(names.shorten(span.text()), span.style());
-                    case CODE -> new Span(names.shortenCommand(span.text()), span.style());
+                    case PLAIN, BOLD -> new Span(names.shorten(span.text()), span.style(), 0);
+                    case CODE -> new Span(names.shortenCommand(span.text()), span.style(), 0);
                     case BLOCK, TIME -> span;
                 })
                 .toList());
@@ -114,7 +110,7 @@ public record Line(List<Span> spans) {
 
     Line withProse(UnaryOperator<String> rewrite) {
         return new Line(spans.stream()
-                .map(span -> span.style() == Style.PLAIN ? new Span(rewrite.apply(span.text()), Style.PLAIN) : span)
+                .map(span -> span.style() == Style.PLAIN ? new Span(rewrite.apply(span.text()), Style.PLAIN, 0) : span)
                 .toList());
     }
 
@@ -178,7 +174,7 @@ public record Line(List<Span> spans) {
         for (var span : spans) {
             if ((span.style() == Style.CODE || span.style() == Style.BLOCK)
                     && span.text().length() > remaining - 6) {
-                kept.add(new Span(" [cut]", Style.PLAIN));
+                kept.add(new Span(" [cut]", Style.PLAIN, 0));
                 break;
             }
             var text = span.text().length() <= remaining - 6
@@ -199,7 +195,7 @@ public record Line(List<Span> spans) {
             return this;
         }
         var more = new ArrayList<>(spans);
-        more.add(new Span(safe, style));
+        more.add(new Span(safe, style, 0));
         return new Line(more);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 ///   notification: without their frame they could be mistaken for the bot's own text.
 /// - `calls`: accounts to mention; `buttons`: each says a command
 /// - `link`: leads to another message of ours, or to our web page
+@Copyable
 public record MessageLayout(
         List<Line> lines,
         List<Line> columns,
@@ -21,13 +23,15 @@ public record MessageLayout(
         Optional<TextAttachment> file,
         List<String> calls,
         List<CommandButton> buttons,
-        Optional<Link> link) {
+        Optional<Link> link)
+        implements MessageLayoutBuilder.With {
     private static final int MAX_MENTIONS = 30;
 
     public record Link(String label, String url) {}
 
-    public MessageLayout(List<Line> lines, List<Line> columns, boolean isHostOutput, Optional<TextAttachment> file) {
-        this(lines, columns, isHostOutput, file, List.of(), List.of(), Optional.empty());
+    public static MessageLayout of(
+            List<Line> lines, List<Line> columns, boolean isHostOutput, Optional<TextAttachment> file) {
+        return new MessageLayout(lines, columns, isHostOutput, file, List.of(), List.of(), Optional.empty());
     }
 
     public MessageLayout {
@@ -37,22 +41,22 @@ public record MessageLayout(
 
     public MessageLayout withMentions(List<String> accounts) {
         var called = accounts.stream().distinct().limit(MAX_MENTIONS).toList();
-        return new MessageLayout(lines, columns, isHostOutput, file, called, buttons, link);
+        return withCalls(called);
     }
 
     public MessageLayout withLink(Link to) {
-        return new MessageLayout(lines, columns, isHostOutput, file, calls, buttons, Optional.of(to));
+        return withLink(Optional.of(to));
     }
 
-    MessageLayout withButtons(List<String> commands) {
-        return new MessageLayout(lines, columns, isHostOutput, file, calls, CommandButton.forCommands(commands), link);
+    MessageLayout withCommandButtons(List<String> commands) {
+        return withButtons(CommandButton.forCommands(commands));
     }
 
     /// Returns the message with the time before its first line.
     public MessageLayout withTimePrefix(Instant time) {
         var timed = new ArrayList<>(lines);
         timed.set(0, Line.of("").andTime(time).and(" ").and(lines.getFirst()));
-        return new MessageLayout(timed, columns, isHostOutput, file, calls, buttons, link);
+        return withLines(timed);
     }
 
     /// Marks these times, so that a chat can show them in the reader's zone. No chat does that in columns. So the
@@ -70,16 +74,15 @@ public record MessageLayout(
                         columns.stream().limit(prose).map(line -> Line.of("").andWithBackticks(line.toPlainText())))
                 .map(line -> line.withTimes(times))
                 .toList();
-        return new MessageLayout(
-                marked, columns.subList(prose, columns.size()), isHostOutput, file, calls, buttons, link);
+        return withLines(marked).withColumns(columns.subList(prose, columns.size()));
     }
 
     public static MessageLayout of(List<Line> lines) {
-        return new MessageLayout(lines, List.of(), false, Optional.empty());
+        return MessageLayout.of(lines, List.of(), false, Optional.empty());
     }
 
     static MessageLayout ofHostOutput(Line heading, List<Line> columns, Optional<TextAttachment> file) {
-        return new MessageLayout(List.of(heading), columns, true, file);
+        return MessageLayout.of(List.of(heading), columns, true, file);
     }
 
     /// Returns the lines that are safe to show without the frame of a message.

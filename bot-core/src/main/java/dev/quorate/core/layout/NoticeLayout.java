@@ -29,7 +29,7 @@ public final class NoticeLayout {
         return switch (notice) {
             case Notice.CardShown(var card) -> MessageLayout.of(List.of(Line.bold(CardHeadline.of(card))));
             case Notice.PlanPreviewed preview ->
-                new MessageLayout(
+                MessageLayout.of(
                         List.of(Line.bold(CardHeadline.of(preview.card()))),
                         List.of(),
                         false,
@@ -39,7 +39,7 @@ public final class NoticeLayout {
                         Report.of(text.lines().map(Report.Row::text).toList()).offering(commands), limits);
             case Notice.AlreadyAsked(var card) ->
                 layOutText("Asked before", notice.text(), limits)
-                        .withButtons(List.of("brief " + card.digest().brief()));
+                        .withCommandButtons(List.of("brief " + card.digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, limits).withTimes(times, limits.line());
             case Notice.Refused refused when refused.refusal().isHint() -> ReportLayout.of(refused, limits);
             case Notice.Refused refused when ShellWorkLayout.appliesTo(refused) -> ShellWorkLayout.of(refused, limits);
@@ -82,7 +82,7 @@ public final class NoticeLayout {
     /// card loses its buttons when the plan is over.
     public static MessageLayout linkToCard(Notice.AlreadyAsked asked, String url, MessageSizeLimits limits) {
         var plan = asked.card().request().digest().brief();
-        return of(asked, limits).withButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
+        return of(asked, limits).withCommandButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
     }
 
     private static MessageLayout layOutMultilineRefusal(Refusal refusal, MessageSizeLimits limits) {
@@ -96,7 +96,7 @@ public final class NoticeLayout {
         var lines = run.text().lines().map(line -> withStateHeading(line, run.state()));
         var isStale = run.state() == RunState.EXPIRED || run.state() == RunState.VOID;
         return layOutLines(lines.toList(), limits)
-                .withButtons(isStale ? List.of("ask again " + run.plan()) : List.of());
+                .withCommandButtons(isStale ? List.of("ask again " + run.plan()) : List.of());
     }
 
     /// Drops the prefix `health: ` that the core adds, because the heading already says it.
@@ -157,7 +157,7 @@ public final class NoticeLayout {
             kept.removeLast();
         }
         var file = kept.equals(lines) ? Optional.<TextAttachment>empty() : Optional.of(asAttachment(lines));
-        return new MessageLayout(kept, List.of(), false, file);
+        return MessageLayout.of(kept, List.of(), false, file);
     }
 
     private static TextAttachment asAttachment(List<Line> lines) {
@@ -190,14 +190,14 @@ public final class NoticeLayout {
         }
         var missing = lines.size() - kept.size();
         if (missing == 0) {
-            return new MessageLayout(head, kept, false, Optional.empty());
+            return MessageLayout.of(head, kept, false, Optional.empty());
         }
         var textAttachment = asAttachment(lines);
         var first = new ArrayList<>(head);
         first.add(Line.of("The first " + kept.size() + " of " + lines.size() + " lines; all of them are in the file ")
                 .andCode(textAttachment.fileName())
                 .and("."));
-        return new MessageLayout(first, kept, false, Optional.of(textAttachment));
+        return MessageLayout.of(first, kept, false, Optional.of(textAttachment));
     }
 
     /// Numbered steps for a shell are one cure of many lines, and are set as code.

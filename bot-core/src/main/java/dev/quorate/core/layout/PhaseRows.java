@@ -69,7 +69,7 @@ public record PhaseRows(Card card) {
     /// Returns the outcomes of all steps in one row, for a card that has no room to mark each.
     Optional<CardRow> summarizeOutcomes() {
         var outcomes = describeOutcomes(1, card.plan().steps().size());
-        return outcomes.isEmpty() ? Optional.empty() : Optional.of(new CardRow("Steps", Line.of(outcomes)));
+        return outcomes.isEmpty() ? Optional.empty() : Optional.of(CardRow.of("Steps", Line.of(outcomes)));
     }
 
     /// Such as `1-7 done; 8 failed; 9-14 not run`.

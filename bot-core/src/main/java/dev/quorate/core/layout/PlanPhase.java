@@ -43,8 +43,8 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
 
     /// `host` tells two joins apart. It is empty where a phase may span hosts.
     private record StepGoal(Purpose purpose, Optional<String> host) {
-        StepGoal(Purpose purpose) {
-            this(purpose, Optional.empty());
+        static StepGoal of(Purpose purpose) {
+            return new StepGoal(purpose, Optional.empty());
         }
     }
 
@@ -106,8 +106,8 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
 
     /// A cluster that serves gets the snapshot before it is stopped.
     private static void markUploadPhases(List<StepGoal> goals) {
-        goals.subList(0, Math.max(0, goals.indexOf(new StepGoal(Purpose.STOP))))
-                .replaceAll(goal -> goal.purpose() == Purpose.RESTORE ? new StepGoal(Purpose.UPLOAD) : goal);
+        goals.subList(0, Math.max(0, goals.indexOf(StepGoal.of(Purpose.STOP))))
+                .replaceAll(goal -> goal.purpose() == Purpose.RESTORE ? StepGoal.of(Purpose.UPLOAD) : goal);
     }
 
     private static List<StepGoal> assignGoals(List<StepLabel> labels) {
@@ -119,7 +119,7 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
                     .filter(label -> label.part().determinesPhase())
                     .findFirst();
             var before = at == 0 ? Optional.<StepGoal>empty() : Optional.of(goals.getLast());
-            var goal = at >= verifying ? new StepGoal(Purpose.VERIFY) : chooseGoal(labels.get(at), before, next);
+            var goal = at >= verifying ? StepGoal.of(Purpose.VERIFY) : chooseGoal(labels.get(at), before, next);
             var startsNothing = labels.stream().skip(at).noneMatch(label -> label.part() == StepRole.START);
             goals.add(goal.purpose() == Purpose.START && startsNothing ? before.orElse(goal) : goal);
         }
@@ -149,12 +149,12 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
                 .map(later -> chooseGoal(later, Optional.empty(), Optional.empty()));
         var going = now.filter(goal -> goal.host().equals(step.host()));
         return switch (step.part()) {
-            case BACK_UP -> new StepGoal(Purpose.BACK_UP);
-            case COMPACT -> new StepGoal(Purpose.COMPACT);
-            case DEFRAGMENT -> new StepGoal(Purpose.DEFRAGMENT);
-            case DISARM -> new StepGoal(Purpose.DISARM);
-            case REPAIR -> new StepGoal(Purpose.REPAIR);
-            case RESTORE -> new StepGoal(Purpose.RESTORE);
+            case BACK_UP -> StepGoal.of(Purpose.BACK_UP);
+            case COMPACT -> StepGoal.of(Purpose.COMPACT);
+            case DEFRAGMENT -> StepGoal.of(Purpose.DEFRAGMENT);
+            case DISARM -> StepGoal.of(Purpose.DISARM);
+            case REPAIR -> StepGoal.of(Purpose.REPAIR);
+            case RESTORE -> StepGoal.of(Purpose.RESTORE);
             case RENEW -> new StepGoal(Purpose.RENEW, step.host());
             case TAKE_OUT -> new StepGoal(Purpose.TAKE_OUT, step.host());
             case JOIN -> new StepGoal(Purpose.JOIN, step.host());
@@ -162,12 +162,12 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
             case HAND_OVER ->
                 next.filter(later -> later.part() == StepRole.TAKE_OUT)
                         .map(later -> new StepGoal(Purpose.TAKE_OUT, later.host()))
-                        .orElse(new StepGoal(Purpose.HAND_OVER));
-            case STOP -> going.or(() -> served).orElse(new StepGoal(Purpose.STOP));
-            case PREPARE -> served.or(() -> going).orElse(new StepGoal(Purpose.START));
-            case START -> going.orElse(new StepGoal(Purpose.START));
-            case TIDY -> now.orElse(new StepGoal(Purpose.TIDY));
-            case LOOK -> now.orElse(new StepGoal(Purpose.CHECK));
+                        .orElse(StepGoal.of(Purpose.HAND_OVER));
+            case STOP -> going.or(() -> served).orElse(StepGoal.of(Purpose.STOP));
+            case PREPARE -> served.or(() -> going).orElse(StepGoal.of(Purpose.START));
+            case START -> going.orElse(StepGoal.of(Purpose.START));
+            case TIDY -> now.orElse(StepGoal.of(Purpose.TIDY));
+            case LOOK -> now.orElse(StepGoal.of(Purpose.CHECK));
         };
     }
 

@@ -33,7 +33,7 @@ final class ReportLayout {
         }
         var lines = new ArrayList<>(layout.lines());
         lines.set(lines.size() - 1, Line.of("").andWithBackticks(rest));
-        return new MessageLayout(lines, layout.columns(), false, layout.file()).withButtons(report.buttons());
+        return MessageLayout.of(lines, layout.columns(), false, layout.file()).withCommandButtons(report.buttons());
     }
 
     static MessageLayout of(Report report, MessageSizeLimits limits) {
@@ -61,13 +61,13 @@ final class ReportLayout {
                     lines.addAll(kept);
                 }
                 lines.add(Line.of("The whole answer is in the attached file."));
-                return new MessageLayout(lines, columns, false, Optional.of(asAttachment(report)))
-                        .withButtons(report.buttons());
+                return MessageLayout.of(lines, columns, false, Optional.of(asAttachment(report)))
+                        .withCommandButtons(report.buttons());
             }
             (at < prose ? lines : columns).add(line);
         }
-        return new MessageLayout(lines, columns, false, report.file().map(ReportLayout::toAttachment))
-                .withButtons(report.buttons());
+        return MessageLayout.of(lines, columns, false, report.file().map(ReportLayout::toAttachment))
+                .withCommandButtons(report.buttons());
     }
 
     /// Returns where the short paragraphs with a headline begin that end the rows, or the number of rows if there are

@@ -39,12 +39,12 @@ final class ShellWorkLayout {
                     || Line.countCharacters(lines) + Line.countCharacters(piece) > limits.message() - RESERVED_CHARS
                     || piece.stream().anyMatch(line -> line.length() > limits.line())) {
                 lines.add(Line.bold("This is not all. Read the whole answer in the attached file before you begin."));
-                return new MessageLayout(lines, List.of(), false, Optional.of(asAttachment(refused)))
-                        .withButtons(refused.commands());
+                return MessageLayout.of(lines, List.of(), false, Optional.of(asAttachment(refused)))
+                        .withCommandButtons(refused.commands());
             }
             lines.addAll(piece);
         }
-        return MessageLayout.of(lines).withButtons(refused.commands());
+        return MessageLayout.of(lines).withCommandButtons(refused.commands());
     }
 
     private static List<Line> toLines(Remedy.Paragraph paragraph) {

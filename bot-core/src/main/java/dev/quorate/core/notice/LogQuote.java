@@ -49,8 +49,8 @@ public final class LogQuote {
         return FatalLine.orError(lines.stream()
                         .filter(line -> !OutputGapMarker.isMarker(line))
                         .toList())
-                .map(line -> " The log on " + host + " says: \"" + sanitize(new LogLine(Instant.EPOCH, line).message())
-                        + "\".");
+                .map(line -> " The log on " + host + " says: \""
+                        + sanitize(LogLine.ofEtcd(Instant.EPOCH, line).message()) + "\".");
     }
 
     /// A host's words must neither end the quotation nor look like a command of ours.

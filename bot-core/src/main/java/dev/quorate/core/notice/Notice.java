@@ -190,10 +190,6 @@ public sealed interface Notice {
             calls = List.copyOf(calls);
         }
 
-        public Incident(String id, String cluster, Stage stage, Report report, List<String> calls) {
-            this(id, cluster, stage, report, calls, Optional.empty());
-        }
-
         public Incident withReport(Report other) {
             return new Incident(id, cluster, stage, other, calls, turn);
         }

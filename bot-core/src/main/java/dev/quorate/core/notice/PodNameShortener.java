@@ -89,15 +89,11 @@ public record PodNameShortener(PodNames names) {
 
     public List<Finding> shorten(List<Finding> findings) {
         return findings.stream()
-                .map(finding -> new Finding(
-                        finding.code(),
-                        finding.severity(),
-                        finding.subject(),
-                        names.shorten(finding.summary()),
-                        finding.evidence().stream().map(this::shorten).toList(),
-                        names.shorten(finding.meaning()),
-                        shortenCures(finding.cures()),
-                        finding.keepStopped()))
+                .map(finding -> finding.withSummary(names.shorten(finding.summary()))
+                        .withEvidence(
+                                finding.evidence().stream().map(this::shorten).toList())
+                        .withMeaning(names.shorten(finding.meaning()))
+                        .withCures(shortenCures(finding.cures())))
                 .toList();
     }
 

@@ -209,7 +209,7 @@ final class StoppedHostsText {
         var members = plan.start();
         for (var number = 1; number <= progress.begun(); number++) {
             if (number <= progress.mark().step() || progress.left().contains(number)) {
-                members = members.after(plan.step(number).action().change());
+                members = members.apply(plan.step(number).action().change());
             }
         }
         return members.seats().stream().anyMatch(seat -> isMemberOnHost(seat, host));

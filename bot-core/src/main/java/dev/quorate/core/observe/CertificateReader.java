@@ -40,8 +40,8 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
                 host -> cluster.hosts()
                         .readCertificates(host, peersOf(host, members), callsItself, HOST_DEADLINE)
                         .map(found -> read.put(host.address(), withPorts ? withHandshakes(found, host, seen) : found)));
-        return seen.with(
-                seen.exam().with(new ClusterCertificates(cluster.inventory().renewalCommand(), own, read)));
+        return seen.withExam(seen.exam()
+                .withCertificates(new ClusterCertificates(cluster.inventory().renewalCommand(), own, read)));
     }
 
     private static List<Url> peersOf(HostView.Reached host, List<HostView.Reached> members) {

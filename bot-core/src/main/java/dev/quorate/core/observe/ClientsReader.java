@@ -40,7 +40,7 @@ public record ClientsReader(EtcdReader etcd) {
 
     /// For a caller that remembers nothing.
     public ClusterState addTo(ClusterState seen) {
-        return seen.with(seen.lineage().with(read(seen).orElse(Clients.UNKNOWN)));
+        return seen.withLineage(seen.lineage().withClients(read(seen).orElse(Clients.UNKNOWN)));
     }
 
     /// To list even a few keys, etcd counts all in the range. Kubernetes is recognized without a list.

@@ -91,7 +91,7 @@ record DatabaseReader(ClusterReader cluster) {
                     var fresh = cluster.etcd().readVitals(url, Set.of(Vitals.Part.FOLLOWERS), METRICS_DEADLINE);
                     var contents = knownContents(url, seen)
                             .withFollowers(fresh.contents().followers().orElse(Followers.UNREAD));
-                    return Map.entry(url, seen.exam().of(url).orElse(fresh).holding(contents));
+                    return Map.entry(url, seen.exam().of(url).orElse(fresh).withContents(contents));
                 })
                 .toList();
         return withVitals(seen, read);
@@ -122,7 +122,8 @@ record DatabaseReader(ClusterReader cluster) {
     ClusterState withMetrics(ClusterState seen) throws InterruptedException {
         var read = BatchRunner.mapAllInParallel(
                 seen.endpoints(), view -> Map.entry(view.endpoint(), readVitals(view, seen)));
-        return withVitals(seen.with(seen.exam().managedBy(cluster.inventory().manager())), read);
+        return withVitals(
+                seen.withExam(seen.exam().withManager(cluster.inventory().manager())), read);
     }
 
     private Vitals readVitals(EndpointView view, ClusterState seen) {
@@ -134,8 +135,8 @@ record DatabaseReader(ClusterReader cluster) {
                 .of(url)
                 .map(known -> known.clientPort() instanceof Contact.Untried ? known.completedBy(fresh) : known)
                 .orElse(fresh)
-                .sampled(samples)
-                .holding(knownContents(url, seen).completedBy(fresh.contents()));
+                .withSamples(samples)
+                .withContents(knownContents(url, seen).completedBy(fresh.contents()));
     }
 
     private List<Metrics> readMetricsUrls(Url endpoint, ClusterState seen) {
@@ -169,7 +170,7 @@ record DatabaseReader(ClusterReader cluster) {
                     deadline, () -> withContents(source.seen(), source.endpoint(), Vitals.Part.USAGE, deadline));
         } catch (IOException e) {
             var unread = Optional.<Usage>of(new Usage.Unread(IoErrorText.describe(e)));
-            return withContents(source.seen(), source.endpoint(), new Contents(Optional.empty(), unread));
+            return withContents(source.seen(), source.endpoint(), Contents.UNKNOWN.withUsage(unread));
         }
     }
 
@@ -182,7 +183,7 @@ record DatabaseReader(ClusterReader cluster) {
 
     private static ClusterState withContents(ClusterState seen, Url endpoint, Contents read) {
         var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
-        var completed = known.holding(known.contents().completedBy(read));
+        var completed = known.withContents(known.contents().completedBy(read));
         return read.equals(Contents.UNKNOWN) ? seen : withVitals(seen, List.of(Map.entry(endpoint, completed)));
     }
 
@@ -197,6 +198,6 @@ record DatabaseReader(ClusterReader cluster) {
     private static ClusterState withVitals(ClusterState seen, List<Map.Entry<Url, Vitals>> read) {
         var all = new HashMap<>(seen.exam().endpoints());
         read.forEach(one -> all.put(one.getKey(), one.getValue()));
-        return seen.with(seen.exam().withEndpoints(all));
+        return seen.withExam(seen.exam().withEndpoints(all));
     }
 }

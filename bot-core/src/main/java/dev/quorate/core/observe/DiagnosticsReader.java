@@ -42,7 +42,10 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
             var read = meanwhile.addTo(seen);
             var runs = seen.exam().runs();
             var examined = PeerPortProber.withBlockedPorts(read, BatchRunner.await(ports))
-                    .with(new Examination(BatchRunner.await(diagnostics), BatchRunner.await(vitals), runs));
+                    .withExam(Examination.NONE
+                            .withHosts(BatchRunner.await(diagnostics))
+                            .withEndpoints(BatchRunner.await(vitals))
+                            .withRuns(runs));
             return PeerPortProber.withBlockedPorts(examined, prober.findPortsOfLostPeers(examined));
         }
     }

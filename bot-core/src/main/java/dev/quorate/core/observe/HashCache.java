@@ -44,7 +44,7 @@ final class HashCache {
             var lists = ListDifference.in(earlier);
             return lists.isEmpty()
                     ? earlier
-                    : earlier.with(
+                    : earlier.withHashes(
                             addHashesIfCheap(cluster, lists.get().alike()).hashes());
         }
         var seen = new LaggingVoterReader(cluster.etcd()).rereadLagging(earlier);
@@ -55,11 +55,11 @@ final class HashCache {
             if (most > MAX_DATABASE_BYTES) {
                 var why =
                         "the database has " + Amounts.bytes(most) + " in use, and hashing that much would delay writes";
-                return seen.with(HashReader.forAll(members, new DataHash.Unable(why)));
+                return seen.withHashes(HashReader.forAll(members, new DataHash.Unable(why)));
             }
             var before = cachedHashes.get(seen.name());
             if (before != null && isCacheValid(before, members)) {
-                return seen.with(before.hashes());
+                return seen.withHashes(before.hashes());
             }
         }
         var hashed = new HashReader(cluster, clock).addHashes(seen, MAX_V2_INDEX);

@@ -60,11 +60,11 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
                 ? forAll(members, tooMany)
                 : new V2HashReader(etcd).readHashes(members);
         if (distinct.iterator().next() instanceof DataHash.Hashed database) {
-            return seen.with(combine(database, v2));
+            return seen.withHashes(combine(database, v2));
         }
         // Where the databases cannot be hashed, the v2 keys can still show a difference.
         var alone = combine(new DataHash.Hashed(members.getFirst().later(), 0, 0), v2);
-        return Set.copyOf(alone.values()).size() > 1 ? seen.with(alone) : seen;
+        return Set.copyOf(alone.values()).size() > 1 ? seen.withHashes(alone) : seen;
     }
 
     private static Map<MemberId, DataHash> combine(DataHash.Hashed database, Map<MemberId, DataHash> v2) {
@@ -93,13 +93,13 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
             return seen;
         }
         if (health.has(Capability.HASH_KV)) {
-            return seen.with(readHashes(seen, members));
+            return seen.withHashes(readHashes(seen, members));
         }
         // Without a database, or with an empty one, there is nothing to ask for.
         var isEmpty = members.stream()
                 .allMatch(one -> one.v2().isOnlyStore()
                         || DataPresence.ofDatabase(one.later()).isEmpty());
-        return seen.with(forAll(
+        return seen.withHashes(forAll(
                 members,
                 isEmpty
                         ? new DataHash.Hashed(health.revision(), 0, 0)

@@ -192,8 +192,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         var earlier = seen.snapshots().stream()
                 .filter(one -> !one.at().isAfter(lost.fork().notBefore()))
                 .toList();
-        var without =
-                new ClusterState(seen.name(), seen.at(), seen.endpoints(), List.of(), earlier).with(seen.lineage());
+        var without = ClusterState.of(seen.name(), seen.at(), seen.endpoints(), List.of(), earlier)
+                .withLineage(seen.lineage());
         return noteBreak(lost.mark(), lost.fork().notBefore(), sign, without) instanceof Broke(var now, _)
                         && now.fork().lastShared() > lost.fork().lastShared()
                 ? Optional.of(now)
@@ -325,6 +325,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         var views = BatchRunner.mapAllInParallel(
                 seen.endpoints(),
                 view -> TimeoutPolicy.hasQuorumRead(view) ? etcd.poll(view.endpoint(), DEADLINE) : view);
-        return new ClusterState(seen.name(), at, views, List.of(), seen.snapshots()).with(seen.lineage());
+        return ClusterState.of(seen.name(), at, views, List.of(), seen.snapshots())
+                .withLineage(seen.lineage());
     }
 }

@@ -48,9 +48,11 @@ record HostDiagnosticsReader(ClusterReader cluster) {
             for (var log : logs.entrySet()) {
                 exam = exam.withHost(
                         log.getKey(),
-                        exam.hosts().getOrDefault(log.getKey(), HostExam.UNREAD).with(log.getValue()));
+                        exam.hosts()
+                                .getOrDefault(log.getKey(), HostExam.UNREAD)
+                                .withWarnings(Optional.of(log.getValue())));
             }
-            return read.with(exam);
+            return read.withExam(exam);
         }
     }
 }

@@ -71,7 +71,7 @@ record KeyComparer(EtcdReader etcd) {
         }
         // The databases cannot show that a side has no v2 key of its own.
         found.values().removeIf(own -> own.isNone() && seen.hasV2Keys());
-        return seen.with(seen.exam().withOwnKeys(found));
+        return seen.withExam(seen.exam().withOwnKeys(found));
     }
 
     private static Optional<Listing> list(MemberData source, KeySpace member) {

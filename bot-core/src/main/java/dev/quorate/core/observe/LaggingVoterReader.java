@@ -23,7 +23,7 @@ record LaggingVoterReader(EtcdReader etcd) {
         for (var voter : healthyVoters(first)) {
             var url = voter.endpoint();
             for (var reads = 0; reads < MAX_READS && mayBeLagging(url, seen); reads++) {
-                var again = seen.with(seen.endpoints().stream()
+                var again = seen.withEndpoints(seen.endpoints().stream()
                         .map(view -> view.endpoint().equals(url) ? etcd.observe(url, DEADLINE) : view)
                         .toList());
                 seen = healthyVoters(again).size() == healthyVoters(seen).size() ? again : seen;

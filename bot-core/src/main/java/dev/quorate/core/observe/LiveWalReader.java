@@ -106,10 +106,14 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
             return seen;
         }
         var end = Optional.of(second.get().end()).filter(_ -> keepsEnd || seen.health() instanceof ClusterHealth.Clear);
-        var database =
-                second.get().database().map(stored -> hasGrown(first.get(), second.get()) ? stored.grown() : stored);
+        var database = second.get()
+                .database()
+                .map(stored -> hasGrown(first.get(), second.get()) ? stored.withGrowing(true) : stored);
         return StoredDataReader.updateData(
-                seen, host, data -> data.with(end, database).withV2(second.get().v2()));
+                seen,
+                host,
+                data -> data.withLogAndDatabase(end, database)
+                        .withV2(second.get().v2()));
     }
 
     private static boolean hasGrown(WalResult.Read first, WalResult.Read second) {

@@ -104,7 +104,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         var bare = new HashMap<Address, HostExam>();
         checks.forEach((host, check) -> {
             if (!check.lacks().isEmpty() && seen.exam().of(host).isEmpty()) {
-                bare.put(host, new HostExam(List.of()));
+                bare.put(host, HostExam.ofLog(List.of()));
             }
         });
         return withResults(seen, bare, checks);
@@ -143,7 +143,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         hosts.stream()
                 .filter(host -> listProbes(host, seen, false).stream().noneMatch(Probe.KeyPair.class::isInstance))
                 .forEach(host -> byHost.compute(
-                        host, (_, read) -> read == null || read.isUnread() ? new HostExam(List.of()) : read));
+                        host, (_, read) -> read == null || read.isUnread() ? HostExam.ofLog(List.of()) : read));
         return byHost;
     }
 
@@ -185,8 +185,14 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         var hosts = new HashMap<>(diagnostics.hosts());
         hosts.putAll(late);
         checks.forEach((host, check) -> hosts.computeIfPresent(
-                host, (_, known) -> known.with(known.nextStart().map(check::and).orElse(check))));
-        return seen.with(new Examination(hosts, diagnostics.endpoints(), diagnostics.runs(), diagnostics.past()));
+                host,
+                (_, known) -> known.withNextStart(
+                        Optional.of(known.nextStart().map(check::and).orElse(check)))));
+        return seen.withExam(Examination.NONE
+                .withHosts(hosts)
+                .withEndpoints(diagnostics.endpoints())
+                .withRuns(diagnostics.runs())
+                .withPast(diagnostics.past()));
     }
 
     /// etcd 3.6 takes the members from its database, where 3.5 only wrote them.

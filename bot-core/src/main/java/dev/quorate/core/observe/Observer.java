@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.SplitBrain;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -77,7 +75,7 @@ public final class Observer {
                                 : detailed.addTo(first.result()));
         // A stall that has ended before the members were asked explains none of their timeouts.
         var stall = first.lost().compareTo(MIN_STALL_DURING_READ) < 0 ? Duration.ZERO : clock.recentStall();
-        return addForAnswer(cluster, details, seen.with(seen.exam().slowedBy(stall)));
+        return addForAnswer(cluster, details, seen.withExam(seen.exam().withLostLately(stall)));
     }
 
     private Clock.Measured<ClusterState> measureRead(Purpose purpose, ClusterReader cluster)
@@ -151,14 +149,7 @@ public final class Observer {
             case Purpose.SecondSample(var first) -> {
                 var probed = new NextStartProber(cluster, clock).probeSlowHosts(first);
                 var vitals = new VitalsReader(cluster, clock).sampleAgain(first);
-                var read = probed.exam();
-                yield first.with(new Examination(
-                                read.hosts(),
-                                vitals,
-                                read.runs(),
-                                read.past(),
-                                first.exam().lostLately())
-                        .withOwnKeys(first.exam().ownKeys()));
+                yield probed.withExam(probed.exam().withEndpoints(vitals));
             }
             case Purpose.Refresh(var seen, var focus, var stale) ->
                 reader(cluster).refresh(focus, stale, seen);
@@ -268,7 +259,7 @@ public final class Observer {
         if (details.contains(Detail.POD_LOG) && focus.isPresent()) {
             var logs =
                     new HostDiagnosticsReader(cluster).read(List.of(focus.get().address()), seen);
-            seen = seen.with(new Examination(logs, Map.of(), seen.exam().runs()));
+            seen = seen.withExam(seen.exam().withHosts(logs));
         }
         var read = addDetails(cluster, details, seen, Optional.of(checks));
         return checks.step().after() instanceof VolumeCheck.NothingNewer

@@ -64,8 +64,8 @@ record PeerPortProber(PreflightRunner prober) {
         for (var host : seen.hosts()) {
             var own = blocked.get(host.address());
             if (own != null && host instanceof HostView.Reached(var address, var evidence, var facts)) {
-                result = result.with(new HostView.Reached(
-                        address, evidence, facts.with(facts.symptoms().cutOffBy(own))));
+                result = result.replaceHost(new HostView.Reached(
+                        address, evidence, facts.withSymptoms(facts.symptoms().withBlockedPorts(own))));
             }
         }
         return result;

@@ -30,7 +30,8 @@ record RaftLogComparer(HostReader hosts) {
 
     /// Returns the data with what the logs say of it. Its `shared` is the answer about its newest key so far.
     DataDirectory compareWithVoters(DataDirectory data, ClusterState seen) {
-        return compareDatabase(data, seen).withV2(data.v2().map(writes -> writes.with(compareV2(writes, data, seen))));
+        return compareDatabase(data, seen)
+                .withV2(data.v2().map(writes -> writes.withShared(compareV2(writes, data, seen))));
     }
 
     /// The log is the only evidence of v2 writes. Their last one counts as shared unless the first one differs.
@@ -53,12 +54,12 @@ record RaftLogComparer(HostReader hosts) {
 
     private DataDirectory compareDatabase(DataDirectory data, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.NoQuorum && !data.damaged()) {
-            return data.with(
+            return data.withLogAndDatabase(
                     data.end(),
                     data.database()
                             .map(stored -> stored.lastWrite()
                                     .filter(entry -> conflictsWithYoungerLog(data, entry, stored.revision(), seen))
-                                    .map(_ -> stored.with(Shared.NO))
+                                    .map(_ -> stored.withShared(Shared.NO))
                                     .orElse(stored)));
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health) || data.damaged() || !belongsTo(health.id(), data)) {
@@ -69,9 +70,9 @@ record RaftLogComparer(HostReader hosts) {
                         .filter(_ -> needsComparison(stored, health))
                         .flatMap(entry -> findInVoterWals(entry, seen, health))
                         .filter(Shared.NO::equals)
-                        .map(stored::with)
+                        .map(stored::withShared)
                         .orElse(stored));
-        return data.with(data.end(), database);
+        return data.withLogAndDatabase(data.end(), database);
     }
 
     /// Without a quorum there is no cluster to ask. A founder whose data is younger and goes as far may have begun

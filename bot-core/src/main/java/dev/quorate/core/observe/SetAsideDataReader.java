@@ -32,7 +32,7 @@ record SetAsideDataReader(ClusterReader cluster, Clock clock) {
                 ? new Copies(seen, health).lost().isPresent()
                 : seen.health() instanceof ClusterHealth.NoQuorum;
         return isNeeded
-                ? seen.beside(BatchRunner.mapThrottled(seen.hosts(), host -> readCopies(host, seen)).stream()
+                ? seen.withAside(BatchRunner.mapThrottled(seen.hosts(), host -> readCopies(host, seen)).stream()
                         .flatMap(List::stream)
                         .toList())
                 : seen;
@@ -40,7 +40,7 @@ record SetAsideDataReader(ClusterReader cluster, Clock clock) {
 
     ClusterState addSetAsideCopy(Address host, String path, ClusterState seen) {
 
-        return seen.beside(Stream.concat(seen.aside().stream(), readCopy(host, path, seen).stream())
+        return seen.withAside(Stream.concat(seen.aside().stream(), readCopy(host, path, seen).stream())
                 .toList());
     }
 
@@ -55,7 +55,7 @@ record SetAsideDataReader(ClusterReader cluster, Clock clock) {
             var path = folder + "/member";
             kept.findAt(at, path)
                     .or(() -> readCopy(at, path, seen))
-                    .or(() -> isEmpty(host, folder) ? Optional.of(new AsideCopy(at, path, 1)) : Optional.empty())
+                    .or(() -> isEmpty(host, folder) ? Optional.of(AsideCopy.of(at, path, 1)) : Optional.empty())
                     .ifPresent(copies::add);
         }
         return copies;
@@ -79,7 +79,7 @@ record SetAsideDataReader(ClusterReader cluster, Clock clock) {
                 .readSetAsideDatabase(host, path, DEADLINE)
                 .filter(stored -> !isDiscardedRestore(path, stored))
                 .map(stored -> new StoredDataReader(cluster, clock).compareWithCluster(stored, seen))
-                .map(stored -> new AsideCopy(host, path, stored));
+                .map(stored -> AsideCopy.of(host, path, stored));
     }
 
     /// Its revision was raised, so it would outrank the copies that have more writes. A restore gives its database

@@ -18,7 +18,7 @@ public record SourceLogReader(HostReader hosts) {
 
     /// `word` names the backup as a command does.
     public ClusterState addLogOfBackup(String word, ClusterState seen) {
-        return seen.beside(seen.aside().stream()
+        return seen.withAside(seen.aside().stream()
                 .map(copy -> copy.word().equalsIgnoreCase(word) ? addLog(copy) : copy)
                 .toList());
     }
@@ -43,7 +43,7 @@ public record SourceLogReader(HostReader hosts) {
         }
         var marked = seen;
         for (var view : BatchRunner.mapThrottled(seen.hosts(), this::markIfDamaged)) {
-            marked = marked.with(view);
+            marked = marked.replaceHost(view);
         }
         return marked;
     }

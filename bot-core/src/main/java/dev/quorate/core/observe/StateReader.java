@@ -60,7 +60,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
         var at = clock.now();
         var views = BatchRunner.mapAllInParallel(
                 cluster.inventory().endpoints(), url -> cluster.etcd().observe(url, deadline));
-        return new ClusterState(cluster.inventory().name(), at, views, List.of(), List.of());
+        return ClusterState.of(cluster.inventory().name(), at, views, List.of(), List.of());
     }
 
     /// Whether the cluster has a quorum, but a member that answers seems down only by the leader or term that it
@@ -92,15 +92,15 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
         var hosts = known.hosts().stream()
                 .map(old -> fresh.host(old.address()).orElse(old))
                 .toList();
-        return new ClusterState(fresh.name(), fresh.at(), fresh.endpoints(), hosts, fresh.snapshots());
+        return ClusterState.of(fresh.name(), fresh.at(), fresh.endpoints(), hosts, fresh.snapshots());
     }
 
     /// Reads all endpoints again after one host was read. The observation is as old as that host's view.
     ClusterState refreshAfterAction(HostView toRead, List<HostFocus> planned, ClusterState known)
             throws InterruptedException {
         var fresh = readUntilStable(planned, Set.of(), known.hosts());
-        var hosts = known.with(toRead).hosts();
-        return new ClusterState(fresh.name(), toRead.evidence().at(), fresh.endpoints(), hosts, fresh.snapshots());
+        var hosts = known.replaceHost(toRead).hosts();
+        return ClusterState.of(fresh.name(), toRead.evidence().at(), fresh.endpoints(), hosts, fresh.snapshots());
     }
 
     /// `known`: the hosts as they were seen before, for an observation that does not read them all.
@@ -148,7 +148,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
             timeouts.readEndpoints(unlisted, hostReads).stream()
                     .filter(EndpointView.Answered.class::isInstance)
                     .forEach(views::add);
-            var seen = new ClusterState(configured.name(), at, views, hosts, snapshots);
+            var seen = ClusterState.of(configured.name(), at, views, hosts, snapshots);
             cluster.noteObservation(seen);
             return members.learnMembers(seen);
         }

@@ -24,14 +24,15 @@ record StoppedWalReader(HostReader hosts) {
         var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
         var views = BatchRunner.mapAllInParallel(
                 seen.hosts(), host -> isLost ? withWalEnd(host) : withWalEndIfReadable(host));
-        return new ClusterState(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots(), seen.hashes());
+        return ClusterState.of(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots())
+                .withHashes(seen.hashes());
     }
 
     /// The same observation, with the end of the log on this one host, if its member is stopped and the log can be
     /// read.
     ClusterState addWalEndOf(Address host, ClusterState seen) {
         return seen.host(host)
-                .map(view -> seen.with(withWalEndIfReadable(view)))
+                .map(view -> seen.replaceHost(withWalEndIfReadable(view)))
                 .orElse(seen);
     }
 
@@ -45,7 +46,7 @@ record StoppedWalReader(HostReader hosts) {
                 exam = exam.withHost(host.address(), read.lacking(Set.of(HostExam.Part.STORED_DATA)));
             }
         }
-        return seen.with(exam);
+        return seen.withExam(exam);
     }
 
     /// An etcd in a crash loop may have been started again since the observation. Its log is then read as it is.
@@ -59,8 +60,9 @@ record StoppedWalReader(HostReader hosts) {
         return view.supervisor().filter(found -> !found.stopped()).isPresent()
                         && hosts.readWalInUse(view.address(), data.path(), DEADLINE)
                                 instanceof WalResult.Read(var end, var database, var v2)
-                ? Optional.of(
-                        withData(view, data.with(Optional.of(end), database).withV2(v2)))
+                ? Optional.of(withData(
+                        view,
+                        data.withLogAndDatabase(Optional.of(end), database).withV2(v2)))
                 : Optional.empty();
     }
 
@@ -85,7 +87,9 @@ record StoppedWalReader(HostReader hosts) {
     private Optional<HostView> readStoppedWal(HostView view, HostView.DataDirectory data) {
         return switch (hosts.readWal(view.address(), data.path(), DEADLINE)) {
             case WalResult.Read(var end, var database, var v2) ->
-                Optional.of(withData(view, data.with(Optional.of(end), database).withV2(v2)));
+                Optional.of(withData(
+                        view,
+                        data.withLogAndDatabase(Optional.of(end), database).withV2(v2)));
             case WalResult.Damaged(_, var database, var v2) ->
                 Optional.of(withData(view, data.damaged(database).withV2(v2)));
             case WalResult.NotRead _ -> Optional.empty();
@@ -94,6 +98,6 @@ record StoppedWalReader(HostReader hosts) {
 
     static HostView withData(HostView view, HostView.DataDirectory data) {
         return new HostView.Reached(
-                view.address(), view.evidence(), view.seen().orElseThrow().with(data));
+                view.address(), view.evidence(), view.seen().orElseThrow().withDataDirectory(data));
     }
 }

@@ -49,8 +49,9 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// logs.
     ClusterState rereadForElection(ClusterState seen) throws InterruptedException {
         var unread = seen;
-        UnaryOperator<DataDirectory> forget =
-                data -> data.end().isEmpty() && !data.damaged() ? data.with(Optional.empty()) : data;
+        UnaryOperator<DataDirectory> forget = data -> data.end().isEmpty() && !data.damaged()
+                ? data.withLogAndDatabase(Optional.empty(), Optional.empty())
+                : data;
         for (var host : seen.hosts()) {
             unread = updateData(unread, host.address(), forget);
         }
@@ -61,7 +62,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         var read = running.addLiveWals(new StoppedWalReader(cluster.hosts()).addWalEnds(seen));
         var hosts = read.hosts().stream().map(HostView::address).toList();
         var compared = compareWithCluster(hosts, read);
-        return compared.beside(compared.hosts().stream()
+        return compared.withAside(compared.hosts().stream()
                 .flatMap(host -> findStrandedCopies(host, compared))
                 .toList());
     }
@@ -77,7 +78,9 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
             var safe = stored.filter(_ -> !seen.hasV2Keys())
                     .filter(copy -> isRedundantCopy(copy, own, seen) || hasLastWriteOn(address, copy, seen));
             long revision = stored.map(DatabaseEnd::revision).orElse(0L);
-            return safe.isPresent() ? Stream.empty() : Stream.of(new AsideCopy(address, path, revision, true));
+            return safe.isPresent()
+                    ? Stream.empty()
+                    : Stream.of(new AsideCopy(address, path, revision, true, Optional.empty(), false));
         });
     }
 
@@ -128,7 +131,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         if (read.isPresent()
                 && seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)) {
             var renewed = new Evidence(clock.now(), evidence.source(), evidence.took());
-            return seen.with(new HostView.Reached(host, renewed, facts));
+            return seen.replaceHost(new HostView.Reached(host, renewed, facts));
         }
         return seen;
     }
@@ -140,12 +143,12 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// Asks only the members that had a current answer, so that a silent one costs no second deadline. If the answers
     /// are not clear, the old ones stay, and their age keeps them from being compared.
     private ClusterState rereadEndpoints(ClusterState seen) {
-        var again = seen.with(seen.endpoints().stream()
+        var again = seen.withEndpoints(seen.endpoints().stream()
                         .map(view -> TimeoutPolicy.hasQuorumRead(view)
                                 ? cluster.etcd().observe(view.endpoint(), ENDPOINT_DEADLINE)
                                 : view)
                         .toList())
-                .with(seen.before());
+                .withBefore(seen.before());
         return again.health() instanceof ClusterHealth.Clear ? again : seen;
     }
 
@@ -153,7 +156,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         var database = data.database().map(stored -> compareWithCluster(stored, seen));
         return data.damaged()
                 ? data.damaged(database)
-                : new RaftLogComparer(cluster.hosts()).compareWithVoters(data.with(data.end(), database), seen);
+                : new RaftLogComparer(cluster.hosts())
+                        .compareWithVoters(data.withLogAndDatabase(data.end(), database), seen);
     }
 
     /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.
@@ -165,7 +169,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 .flatMap(newest -> seen.answered().stream()
                         .filter(EndpointView.Answered::isServing)
                         .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
-                        .map(view -> stored.with(findChanges(newest, stored.oldest(), view.endpoint()))))
+                        .map(view -> stored.withShared(findChanges(newest, stored.oldest(), view.endpoint()))))
                 .orElse(stored);
     }
 
@@ -181,7 +185,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     static ClusterState updateData(ClusterState seen, Address host, UnaryOperator<DataDirectory> change) {
         return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
                 ? facts.data()
-                        .map(data -> seen.with(new HostView.Reached(host, evidence, facts.with(change.apply(data)))))
+                        .map(data -> seen.replaceHost(
+                                new HostView.Reached(host, evidence, facts.withDataDirectory(change.apply(data)))))
                         .orElse(seen)
                 : seen;
     }

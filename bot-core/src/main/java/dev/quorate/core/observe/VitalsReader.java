@@ -91,9 +91,12 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
             var hasFile = diagnostics.of(view.endpoint().address()).stream()
                     .anyMatch(host -> host.certificates().containsKey(HostExam.Role.PEER));
             var known = withClientPort(view, seen);
-            return hasFile || isUnreachable(view, known) ? known : known.showingPeers(tryPeerPort(view, seen));
+            return hasFile || isUnreachable(view, known) ? known : known.withPeerPort(tryPeerPort(view, seen));
         });
-        return seen.with(new Examination(diagnostics.hosts(), shaken, diagnostics.runs()));
+        return seen.withExam(Examination.NONE
+                .withHosts(diagnostics.hosts())
+                .withEndpoints(shaken)
+                .withRuns(diagnostics.runs()));
     }
 
     /// Adds how the members that answer were started, where no login can show it.
@@ -110,7 +113,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
             var read = cluster.etcd().readVitals(view.endpoint(), Set.of(Part.LAUNCH), RETRY_DEADLINE);
             return seen.exam().of(view.endpoint()).orElse(read).withLaunch(read.launch());
         }));
-        return seen.with(seen.exam().withEndpoints(all));
+        return seen.withExam(seen.exam().withEndpoints(all));
     }
 
     private Set<Part> chooseParts(EndpointView view, boolean sampled, ClusterState seen) {

@@ -12,7 +12,8 @@ record WriteProber(Purpose.WriteTest test) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     ClusterState probeAll(ClusterState seen) {
-        return seen.with(seen.endpoints().stream().map(this::probeWrite).toList());
+        return seen.withEndpoints(
+                seen.endpoints().stream().map(this::probeWrite).toList());
     }
 
     private EndpointView probeWrite(EndpointView view) {
@@ -35,7 +36,7 @@ record WriteProber(Purpose.WriteTest test) {
     }
 
     private static EndpointView asNotWritable(EndpointView.Answered answered, String why) {
-        var reading = new EndpointView.NotCurrent("it accepts no writes yet: " + why);
+        var reading = EndpointView.NotCurrent.of("it accepts no writes yet: " + why);
         return new EndpointView.Answered(answered.endpoint(), answered.evidence(), answered.status(), reading);
     }
 }

@@ -239,7 +239,8 @@ public sealed interface CertificateCheck extends Check {
             return hosts.stream()
                     .filter(host ->
                             seen.unit(host).filter(HostView.UnitFacts::stopped).isEmpty())
-                    .map(host -> new StartSafety(seen, host, cluster, voters).verdict())
+                    .map(host ->
+                            StartSafety.toRejoin(seen, host, cluster, voters).verdict())
                     .filter(verdict -> !(verdict instanceof StartVerdict.Safe))
                     .min(Comparator.comparing(verdict -> verdict instanceof StartVerdict.Unknown))
                     .orElseGet(StartVerdict.Safe::new);

@@ -145,7 +145,7 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return switch (new StartSafety(seen, host, cluster, voters).verdict()) {
+            return switch (StartSafety.toRejoin(seen, host, cluster, voters).verdict()) {
                 case StartVerdict.Safe _, StartVerdict.Final _ ->
                     Verdict.holds(
                             "the data on " + host + " belongs to this member, and starting etcd there loses no data");

@@ -60,11 +60,11 @@ public record Forecast(List<Row> rows) {
                     .toList();
             for (var seat : now.seats()) {
                 if (seat.address().equals(host) || restoredThere.contains(seat.peerUrl())) {
-                    return now.after(new Change.Stop(seat.id()));
+                    return now.apply(new Change.Stop(seat.id()));
                 }
             }
         }
-        return now.after(effects.quorum());
+        return now.apply(effects.quorum());
     }
 
     private static List<String> listCriticalVoters(Arithmetic before, Arithmetic after) {

@@ -83,7 +83,7 @@ public final class PeerPaths {
         var started = List.copyOf(peers.values());
         findPartners(starts, seen).stream()
                 .map(voter -> Optional.ofNullable(moving.get(voter.id()))
-                        .map(url -> new Member(voter.id(), voter.name(), List.of(url), voter.clientUrls(), false))
+                        .map(url -> voter.withPeerUrls(List.of(url)).withLabel(Optional.empty()))
                         .orElse(voter))
                 .filter(voter -> voter.peerUrls().stream().noneMatch(peers::containsKey))
                 .forEach(voter -> peers.put(voter.peerUrls().getFirst(), toPeer(voter, seen)));

@@ -85,7 +85,7 @@ public record PlannedStarts(Plan plan) {
         var done = stepsBefore(number);
         var members = plan.start();
         for (var step : done) {
-            members = members.after(step.effects().quorum());
+            members = members.apply(step.effects().quorum());
         }
         var kind = classifyStart(number, action, members);
         var voters = kind == Kind.RESTORED

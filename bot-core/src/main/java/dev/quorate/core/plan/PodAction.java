@@ -124,18 +124,6 @@ public sealed interface PodAction extends Action.OnHost {
             command = List.copyOf(command);
         }
 
-        /// Creates a start with the container's own command.
-        public StartInPod(
-                PodTarget pod,
-                String container,
-                String image,
-                Url peerUrl,
-                SortedMap<String, String> variables,
-                List<String> flags,
-                boolean rewritesState) {
-            this(pod, container, image, peerUrl, variables, flags, rewritesState, List.of());
-        }
-
         @Override
         public Effects effects() {
             var started = new Lifecycle.Started(container, peerUrl);

@@ -15,7 +15,6 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.runner.TransferProgress;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -41,7 +40,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
         var supposed = seen;
         for (var view : seen.hosts()) {
             if (view instanceof HostView.Reached host) {
-                supposed = supposed.with(withRepairRole(host));
+                supposed = supposed.replaceHost(withRepairRole(host));
             }
         }
         return supposed;
@@ -60,10 +59,8 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 real.containers(),
                 real.shellImage(),
                 Optional.of(""));
-        return with(
-                host,
-                new HostView.Pod(pod.with(repair, pod.unread())),
-                host.facts().data());
+        return withOwnerAndData(
+                host, new HostView.Pod(pod.withRepair(repair)), host.facts().data());
     }
 
     /// All members are down, and only this one has its data.
@@ -76,7 +73,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
 
     /// All members are down and have lost their data. If there is no snapshot, there is one of today's size.
     ClusterState withAllDataLost() {
-        var supposed = new Snapshot(
+        var supposed = Snapshot.of(
                 seen.at(), "/supposed.db", TransferProgress.databaseBytes(seen), "0".repeat(64), health.revision());
         return transform(
                 FailureScenarios::asRefused,
@@ -94,8 +91,8 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
         var hostViews = seen.hosts().stream()
                 .map(view -> view instanceof HostView.Reached reached ? hosts.apply(reached) : view)
                 .toList();
-        return new ClusterState(seen.name(), seen.at(), endpointViews, hostViews, snapshots, Map.of())
-                .with(seen.lineage());
+        return ClusterState.of(seen.name(), seen.at(), endpointViews, hostViews, snapshots)
+                .withLineage(seen.lineage());
     }
 
     private HostView.Reached wipeIfMember(HostView.Reached host) {
@@ -105,33 +102,20 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     }
 
     private static EndpointView asRefused(EndpointView.Answered view) {
-        return new EndpointView.Silent(
+        return EndpointView.Silent.of(
                 view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "connection refused");
     }
 
     private static EndpointView withLeader(MemberId leader, EndpointView.Answered view) {
         var real = view.status();
-        var status = new EndpointView.Status(
-                real.clusterId(),
-                real.memberId(),
-                real.version(),
-                leader,
-                real.term(),
-                real.raftIndex(),
-                real.appliedIndex(),
-                real.dbBytes(),
-                real.dbInUseBytes(),
-                real.learner(),
-                real.revision(),
-                real.v2());
+        var status = real.withLeader(leader);
         return new EndpointView.Answered(view.endpoint(), view.evidence(), status, view.reading());
     }
 
     private static HostView.DataDirectory withoutMemberDir(HostView.DataDirectory data) {
         var rest =
                 data.entries().stream().filter(entry -> !entry.equals("member")).toList();
-        return new HostView.DataDirectory(
-                data.path(), data.exists(), data.mode(), data.owner(), rest, Optional.empty());
+        return HostView.DataDirectory.of(data.path(), data.exists(), data.mode(), data.owner(), rest, Optional.empty());
     }
 
     /// The log ends with an entry that is not marked as committed, as a follower's usually does.
@@ -140,9 +124,9 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 .mapToLong(view -> view.status().raftIndex())
                 .max()
                 .orElse(1);
-        return data.with(
+        return data.withLogAndDatabase(
                 Optional.of(new LogEnd(health.term(), index + 1, index, health.term(), false)),
-                Optional.of(withClusterFacts(new DatabaseEnd(health.revision(), index))));
+                Optional.of(withClusterFacts(DatabaseEnd.of(health.revision(), index))));
     }
 
     /// A database of etcd 3 also tells a recovery the members and their minor version.
@@ -157,7 +141,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
         var agreed = health.versions().stream()
                 .min(Version::compareTo)
                 .map(oldest -> new Version(oldest.major(), oldest.minor(), 0));
-        return database.withMembers(members).withClusterVersion(agreed);
+        return database.withMembersAndLearners(members).withClusterVersion(agreed);
     }
 
     private static HostView.Reached asStopped(HostView.Reached host, UnaryOperator<HostView.DataDirectory> data) {
@@ -168,25 +152,13 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
                 new HostView.Pod(pod.isReady() ? pod.asUnready(UnaryOperator.identity()) : pod);
             default -> owner;
         };
-        return with(host, stopped, host.data().map(data));
+        return withOwnerAndData(host, stopped, host.data().map(data));
     }
 
-    private static HostView.Reached with(
+    private static HostView.Reached withOwnerAndData(
             HostView.Reached host, HostView.Owner owner, Optional<HostView.DataDirectory> data) {
         var real = host.facts();
-        var facts = new HostView.Facts(
-                real.machineId(),
-                real.bootId(),
-                real.hostName(),
-                real.skew(),
-                owner,
-                data,
-                real.freeBytes(),
-                real.memberBytes(),
-                real.etcdVersion(),
-                real.tools(),
-                real.symptoms(),
-                real.toolVersions());
+        var facts = real.withOwner(owner).withData(data);
         return new HostView.Reached(host.address(), host.evidence(), facts);
     }
 
@@ -194,25 +166,6 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     private static HostView.UnitFacts asStopped(HostView.UnitFacts unit) {
         return !unit.activeState().equals("active") && !unit.running()
                 ? unit
-                : new HostView.UnitFacts(
-                        unit.name(),
-                        unit.fragmentPath(),
-                        unit.user(),
-                        unit.loadState(),
-                        "inactive",
-                        "dead",
-                        unit.restart(),
-                        unit.restarts(),
-                        unit.needsReload(),
-                        unit.dropIns(),
-                        unit.loadedDropIns(),
-                        unit.environment(),
-                        unit.environmentFiles(),
-                        unit.arguments(),
-                        0,
-                        unit.enablement(),
-                        unit.configFile(),
-                        unit.settingsFiles(),
-                        unit.container());
+                : unit.withActiveState("inactive").withSubState("dead").withMainPid(0);
     }
 }

@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -117,7 +118,7 @@ record KeyRequestReader(
                             isRevert ? stageRevert(stager, wanted, seen) : stager.stage(wanted.keys(), wanted.from()));
             var keys =
                     wanted.from().equalsIgnoreCase("latest") ? warnOfNewerValues(staged.keys(), seen) : staged.keys();
-            return new Read(seen.with(seen.exam().withDeletedKeys(keys)), listNames(staged));
+            return new Read(seen.withExam(seen.exam().withDeletedKeys(Optional.of(keys))), listNames(staged));
         }
     }
 
@@ -146,7 +147,7 @@ record KeyRequestReader(
         var kinds = keys.reverted().isPresent()
                 ? Set.of(ChangeKind.DELETED, ChangeKind.OVERWRITTEN)
                 : Set.of(ChangeKind.DELETED);
-        var query = new ChangeQuery(keys.pattern(), kinds);
+        var query = new ChangeQuery(keys.pattern(), kinds, Map.of());
         var changes = BotCommand.changes(keys.pattern());
         try {
             var summary = seen.schedule().changeLog().isOn()

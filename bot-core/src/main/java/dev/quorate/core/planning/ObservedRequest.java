@@ -18,7 +18,7 @@ record ObservedRequest(RequestPlanner bot, Requester requester, RequestedSnapsho
     }
 
     Plan addRestoreTest(Plan plan, SnapshotScheduleState schedule) {
-        return new RestoreTestRemark(observed.with(schedule)).addTo(plan);
+        return new RestoreTestRemark(observed.withSchedule(schedule)).addTo(plan);
     }
 
     Planned runPreflight(Plan plan) throws InterruptedException {

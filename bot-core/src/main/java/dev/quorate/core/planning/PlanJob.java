@@ -30,7 +30,7 @@ record PlanJob(
         return givenRequest.orElseThrow();
     }
 
-    PlanJob with(ClusterState other) {
+    PlanJob withState(ClusterState other) {
         return new PlanJob(runbook, ask, withoutDetails, other, givenAccess, givenRequest);
     }
 }

@@ -108,7 +108,7 @@ enum PlanPass {
             case RESTORE_TOOLS -> {
                 var narrowed = new RestoreToolSelector(job.access().cluster().hosts()).dropFailingTools(plan, seen);
                 var above = Stream.of(values()).takeWhile(pass -> pass != this).collect(Collectors.toSet());
-                yield narrowed.equals(seen) ? plan : plan(above, job.with(narrowed));
+                yield narrowed.equals(seen) ? plan : plan(above, job.withState(narrowed));
             }
             case FOREIGN_CLUSTER_ID -> ClusterIdGuard.refuseIfForeign(plan, job.withoutDetails());
             case CLIENTS -> new PlanClientAnnotator(plan, seen).annotate();

@@ -90,7 +90,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
     /// `lineage` is what the audit record knows of the cluster's ids, if it can be read.
     public Result check(ClusterReader cluster, ClusterState observed, Optional<Lineage> lineage)
             throws InterruptedException {
-        var seen = lineage.map(observed::with).orElse(observed);
+        var seen = lineage.map(observed::withLineage).orElse(observed);
         var manager = PlanFactory.findManagingDistro(cluster.inventory(), seen);
         if (manager.isPresent()) {
             return new ManagedElsewhere(manager.get());

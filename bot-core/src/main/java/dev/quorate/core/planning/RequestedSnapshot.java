@@ -32,7 +32,7 @@ record RequestedSnapshot(ParsedCommand.PlanRequest asked, SnapshotProvider.Ready
         return requester.command().slots().get(SLOT) instanceof Ask.ForName(var word)
                         && requester.person().isPresent()
                 ? snapshots.obtain(requester.cluster().inventory().name(), word, requester::tellProgress)
-                : new SnapshotProvider.Ready(List.of());
+                : new SnapshotProvider.Ready(List.of(), Optional.empty());
     }
 
     /// Replaces a moment with the name of its replayed snapshot, so that the plan and the record name one exact

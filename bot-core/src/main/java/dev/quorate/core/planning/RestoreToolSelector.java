@@ -21,7 +21,7 @@ record RestoreToolSelector(HostReader hosts) {
     ClusterState dropFailingTools(Plan plan, ClusterState seen) throws InterruptedException {
         var narrowed = seen;
         for (var view : BatchRunner.mapAllInParallel(listTools(plan), tool -> probeTools(tool, seen))) {
-            narrowed = view.map(narrowed::with).orElse(narrowed);
+            narrowed = view.map(narrowed::replaceHost).orElse(narrowed);
         }
         return narrowed;
     }

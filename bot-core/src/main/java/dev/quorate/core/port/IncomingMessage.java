@@ -12,8 +12,8 @@ public record IncomingMessage(
     /// Ends the `delivery` of a click or a form that the adapter has traced to the current card of the plan it names.
     public static final String FROM_CARD = "/card";
 
-    public IncomingMessage(People.Account account, Place place, String text) {
-        this(account, place, text, Addressing.ADDRESSED, Optional.empty());
+    public static IncomingMessage addressed(People.Account account, Place place, String text) {
+        return new IncomingMessage(account, place, text, Addressing.ADDRESSED, Optional.empty());
     }
 
     public IncomingMessage withText(String other) {

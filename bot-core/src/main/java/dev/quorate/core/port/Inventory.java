@@ -24,38 +24,6 @@ public record Inventory(
         Optional<String> renewalCommand,
         boolean isStatefulSet) {
 
-    /// The inventory of a cluster on machines.
-    public Inventory(
-            ClusterName name,
-            List<Url> endpoints,
-            List<Address> moreHosts,
-            List<String> rooms,
-            Optional<ClusterId> id,
-            Optional<Distribution> manager,
-            Optional<String> renewalCommand) {
-        this(name, endpoints, moreHosts, rooms, id, manager, renewalCommand, false);
-    }
-    /// The inventory of a cluster without a command that renews its certificates.
-    public Inventory(
-            ClusterName name,
-            List<Url> endpoints,
-            List<Address> moreHosts,
-            List<String> rooms,
-            Optional<ClusterId> id,
-            Optional<Distribution> manager) {
-        this(name, endpoints, moreHosts, rooms, id, manager, Optional.empty());
-    }
-
-    /// The inventory of a cluster that nobody else manages.
-    public Inventory(
-            ClusterName name,
-            List<Url> endpoints,
-            List<Address> moreHosts,
-            List<String> rooms,
-            Optional<ClusterId> id) {
-        this(name, endpoints, moreHosts, rooms, id, Optional.empty());
-    }
-
     public Inventory {
         endpoints = List.copyOf(endpoints);
         moreHosts = List.copyOf(moreHosts);
@@ -63,8 +31,9 @@ public record Inventory(
     }
 
     /// Without a pinned id.
-    public Inventory(ClusterName name, List<Url> endpoints, List<Address> moreHosts, List<String> rooms) {
-        this(name, endpoints, moreHosts, rooms, Optional.empty());
+    public static Inventory of(ClusterName name, List<Url> endpoints, List<Address> moreHosts, List<String> rooms) {
+        return new Inventory(
+                name, endpoints, moreHosts, rooms, Optional.empty(), Optional.empty(), Optional.empty(), false);
     }
 
     /// The inventory of a StatefulSet that no configuration names.

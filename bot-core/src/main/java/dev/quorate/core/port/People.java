@@ -29,12 +29,8 @@ public interface People {
     /// - `login`: whom its user logged in as, before `sudo` or `su`. It can take rights away and never gives any,
     ///   because a user can make one up where the kernel knows none
     record Account(String chat, String id, Optional<String> by, Optional<String> login) {
-        public Account(String chat, String id) {
-            this(chat, id, Optional.empty());
-        }
-
-        public Account(String chat, String id, Optional<String> by) {
-            this(chat, id, by, Optional.empty());
+        public static Account ofId(String chat, String id) {
+            return new Account(chat, id, Optional.empty(), Optional.empty());
         }
 
         /// Parses the output of `describe`.
@@ -42,7 +38,10 @@ public interface People {
             var mask = words.lastIndexOf(Vote.SAID_BY);
             if (mask >= 0) {
                 return new Account(
-                        chat, words.substring(0, mask), Optional.of(words.substring(mask + Vote.SAID_BY.length())));
+                        chat,
+                        words.substring(0, mask),
+                        Optional.of(words.substring(mask + Vote.SAID_BY.length())),
+                        Optional.empty());
             }
             var parts = words.split(SudoLogins.LOGIN_SEPARATOR, 2);
             var login = Arrays.stream(parts).skip(1).findFirst();
@@ -50,7 +49,7 @@ public interface People {
         }
 
         public Account withoutLogin() {
-            return new Account(chat, id, by);
+            return new Account(chat, id, by, Optional.empty());
         }
 
         /// Parses the output of `toString`.

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +61,7 @@ public final class AdviceMemory {
                 ? listDoneSince(seen.name(), advice.at())
                 : Map.<String, Instant>of();
         var known = new Past.GivenAdvice(advice.code(), advice.subject(), advice.cure(), advice.at(), done);
-        return seen.with(seen.exam().after(seen.exam().past().withAdvice(known)));
+        return seen.withExam(seen.exam().withPast(seen.exam().past().withAdvice(Optional.of(known))));
     }
 
     /// An answer must not depend on the store.

@@ -56,7 +56,7 @@ final class ClientTracker {
         if (!clients.equals(known)) {
             save(seen.name(), clients);
         }
-        return seen.with(seen.lineage().with(clients));
+        return seen.withLineage(seen.lineage().withClients(clients));
     }
 
     /// A cluster that has lost its data still has its clients, and they still have to log in.

@@ -58,7 +58,7 @@ record DeletionTracker(Outbox store) {
         notes.replaceAll(note -> note.returned().isEmpty() && isBack(note.fall(), now, seen, health, etcd)
                 ? new NoticedDeletion(seen.at(), health.id(), note.fall(), Optional.of(countReturned(now, note.fall())))
                 : note);
-        var checked = seen.with(seen.lineage().withNoticed(notes));
+        var checked = seen.withLineage(seen.lineage().withNoticed(notes));
         var open = KeyLoss.listNoticed(health.id(), checked);
         notes.removeIf(note -> note.returned().isEmpty() && !open.contains(note));
         for (var loss : KeyLoss.listIn(checked).reversed()) {
@@ -79,7 +79,7 @@ record DeletionTracker(Outbox store) {
         if (!kept.equals(stored)) {
             save(seen.name(), kept);
         }
-        return seen.with(seen.lineage().withNoticed(kept));
+        return seen.withLineage(seen.lineage().withNoticed(kept));
     }
 
     /// Keys with a lease are not restored, so they need not return. Where the sample is known, nine tenths of it and of
@@ -157,6 +157,6 @@ record DeletionTracker(Outbox store) {
     }
 
     private static KeyCount parseCount(MatchResult line, int group) {
-        return new KeyCount(Long.parseLong(line.group(group)), Long.parseLong(line.group(group + 1)));
+        return KeyCount.of(Long.parseLong(line.group(group)), Long.parseLong(line.group(group + 1)));
     }
 }

@@ -49,7 +49,7 @@ final class HistoryMarks {
 
     static boolean isReadable(MarkText text, ClusterName cluster) {
         try {
-            var _ = List.of(text.after(), text.toMark(), text.toLostHistory());
+            var _ = List.of(text.readAfter(), text.toMark(), text.toLostHistory());
             return true;
         } catch (RuntimeException e) {
             LOG.warn("what I stored of the history of {} is damaged, so I ignore it: {}", cluster, e.toString());

@@ -79,13 +79,13 @@ public final class LineageReader {
         }
         newIds.forEach(builder::add);
         pinned.ifPresent(builder::switchIdFamily);
-        var lineage = new Lineage(
-                builder.idHistory,
-                builder.currentFamily,
-                builder.highestRevision,
-                builder.heldDownHosts,
-                builder.setAsideIds,
-                new RecordedSnapshotUses(
+        var lineage = Lineage.UNKNOWN
+                .withHad(builder.idHistory)
+                .withOwn(builder.currentFamily)
+                .withReached(builder.highestRevision)
+                .withHeldDown(builder.heldDownHosts)
+                .withSetAside(builder.setAsideIds)
+                .withSnapshots(new RecordedSnapshotUses(
                         builder.savedSnapshots,
                         builder.restoredSnapshot,
                         builder.givenUp,
@@ -95,7 +95,7 @@ public final class LineageReader {
                         List.of(),
                         builder.restoredRevision,
                         builder.keySources));
-        return lineage.withStops(findStops(runs)).with(stored.trail(findRetirements(runs)));
+        return lineage.withStops(findStops(runs)).withTrail(stored.trail(findRetirements(runs)));
     }
 
     private static Map<Address, PlannedStop> findStops(List<PastRun> runs) {

@@ -66,7 +66,12 @@ record LossTransition(Kind kind, Optional<LostHistory> lost, StoredTrail trail) 
     /// A recovery that has brought the lost history back has given up what clients wrote since the loss.
     private static LossTransition fromRecovered(LostHistory ended, StoredTrail trail, LossReading read) {
         var isBack = ended.hasLostEvidence() && read.servesLostData();
-        return fromIntact(isBack ? trail.with(new DataTrail.Gap(ended.found().at(), read.at())) : trail, read);
+        return fromIntact(
+                isBack
+                        ? trail.withGap(
+                                Optional.of(new DataTrail.Gap(ended.found().at(), read.at())))
+                        : trail,
+                read);
     }
 
     private static LossTransition fromEmptied(LostHistory open, StoredTrail trail, LossReading read) {
@@ -83,7 +88,7 @@ record LossTransition(Kind kind, Optional<LostHistory> lost, StoredTrail trail) 
         var again = stayLost(Kind.LOST_AGAIN, open.repeatedAt(read.at()), trail, read);
         if (isRecent(open, read.at())) {
             var gap = new DataTrail.Gap(open.fork().notBefore(), read.at());
-            return findReturn(trail.with(gap), read).orElse(again);
+            return findReturn(trail.withGap(Optional.of(gap)), read).orElse(again);
         }
         return read.servesLostData() ? new LossTransition(Kind.RETURNS_TOO_LATE, read.newLoss(), trail) : again;
     }
@@ -100,7 +105,7 @@ record LossTransition(Kind kind, Optional<LostHistory> lost, StoredTrail trail) 
     }
 
     private static LossTransition stayLost(Kind kind, LostHistory open, StoredTrail trail, LossReading read) {
-        return new LossTransition(kind, Optional.of(open.heldBy(read.holders())), trail);
+        return new LossTransition(kind, Optional.of(open.withHolders(read.holders())), trail);
     }
 
     /// A cluster that has all of its data is the same cluster, also under another id.
@@ -113,6 +118,6 @@ record LossTransition(Kind kind, Optional<LostHistory> lost, StoredTrail trail) 
         var after = open.found().cluster();
         var newId = new StoredTrail.NewId(read.at(), before, after, open.fork().notBefore());
         return new LossTransition(
-                Kind.NOTHING_MISSING, Optional.empty(), before.equals(after) ? trail : trail.with(newId));
+                Kind.NOTHING_MISSING, Optional.empty(), before.equals(after) ? trail : trail.addNewId(newId));
     }
 }

@@ -23,8 +23,8 @@ public final class OpenRuns {
     private OpenRuns() {}
 
     public static ClusterState addTo(ClusterState seen, RunRecorder recorder) {
-        return seen.with(
-                seen.exam().beside(listFor(seen.name(), recorder, run -> HaltedRunText.describeAbort(run, seen))));
+        return seen.withExam(
+                seen.exam().withRuns(listFor(seen.name(), recorder, run -> HaltedRunText.describeAbort(run, seen))));
     }
 
     /// Returns what an observation needs to tell which undos an `abort` would skip.

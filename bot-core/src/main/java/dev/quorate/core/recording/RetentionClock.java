@@ -27,7 +27,7 @@ public final class RetentionClock implements ForwardingClock {
             return new State(time, Duration.ZERO, Duration.between(time, wallTime));
         }
 
-        State after(Duration uptime, Instant wallTime) {
+        State advance(Duration uptime, Instant wallTime) {
             var next = time.plus(uptime);
             if (wallTime.isBefore(next)) {
                 return startingAt(wallTime, wallTime);
@@ -64,7 +64,7 @@ public final class RetentionClock implements ForwardingClock {
 
     private synchronized State advance() {
         var elapsed = clock.elapsed();
-        state = state.after(elapsed.minus(advancedAt), clock.now());
+        state = state.advance(elapsed.minus(advancedAt), clock.now());
         advancedAt = elapsed;
         return state;
     }

@@ -110,7 +110,10 @@ public final class ReturnedKeysChecker {
             var keys = keyWork.ifIdle()
                     .run(
                             LIMIT,
-                            () -> read(reach, seen, past -> comparer.compare(past.after(plans), endpoint, overlap)));
+                            () -> read(
+                                    reach,
+                                    seen,
+                                    past -> comparer.compare(past.withPlansApplied(plans), endpoint, overlap)));
             if (keys.isPresent() && keys.get().isNeedless()) {
                 tracker.noteShared(cluster.inventory(), open, reach);
                 return true;

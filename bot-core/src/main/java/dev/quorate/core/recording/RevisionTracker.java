@@ -66,7 +66,7 @@ public final class RevisionTracker {
             return name.equals(name()) || (replacedBy.isEmpty() && lastBreak.isEmpty());
         }
 
-        Epoch with(Optional<LostHistory> lost) {
+        Epoch withLostHistory(Optional<LostHistory> lost) {
             return new Epoch(replacedBy, rebuiltBy, lost.map(LostHistory::latest));
         }
     }
@@ -125,7 +125,7 @@ public final class RevisionTracker {
     /// Returns the cluster's lineage with its open break, for those who have no observation.
     public Lineage readLineage(Inventory cluster) {
         var memory = recall(cluster);
-        return memory.lineage().with(continuityOf(memory, false));
+        return memory.lineage().withContinuity(continuityOf(memory, false));
     }
 
     public Optional<LastSeen> findLastSeen(Inventory cluster) {
@@ -197,7 +197,7 @@ public final class RevisionTracker {
     private LossReading read(ClusterState seen, Memory memory, ClusterReader cluster) throws InterruptedException {
         var isUndisturbed = isPoll(seen) && listProcesses(seen).equals(confirmedProcesses.get(seen.name()));
         var checker = new HistoryChecker(cluster.etcd(), clock);
-        return new LossReading.Reader(checker, seen.with(memory.lineage()), memory.mark(), isUndisturbed)
+        return new LossReading.Reader(checker, seen.withLineage(memory.lineage()), memory.mark(), isUndisturbed)
                 .read(memory.state(), memory.epoch().lastBreak().isPresent());
     }
 
@@ -263,7 +263,7 @@ public final class RevisionTracker {
                 .reduce(reach.revision(), Math::max));
         if (compared.isRepeated() && LossTransition.isRecent(lost, lost.latest())) {
             var gap = new DataTrail.Gap(lost.fork().notBefore(), lost.latest());
-            shared = marks.saveTrail(cluster.name(), memory.trail().with(gap))
+            shared = marks.saveTrail(cluster.name(), memory.trail().withGap(Optional.of(gap)))
                     ? shared.foundAgainIn(mark.sighting())
                     : shared;
         }
@@ -301,7 +301,7 @@ public final class RevisionTracker {
             marks.saveBreak(
                     name,
                     lost.orElse(new MarkText("")),
-                    MarkText.of(next, epoch.with(transition.lost()).name()));
+                    MarkText.of(next, epoch.withLostHistory(transition.lost()).name()));
         }
         if (!memory.mark().equals(Optional.of(next))) {
             saveSighting(name, next.sighting(), hasNewId ? recall(cluster) : memory);
@@ -356,8 +356,9 @@ public final class RevisionTracker {
     private ClusterState addPast(ClusterState seen, Memory memory, boolean isChecked) {
         var earlier = memory.lost().map(LostHistory::mark).or(memory::mark);
         var before = earlier.map(HistoryMark::sighting);
-        var lineage = before.map(memory.lineage()::with).orElse(memory.lineage());
-        var withHighest = revisions.highest(seen.name()).map(lineage::with).orElse(lineage);
+        var lineage = before.map(memory.lineage()::withSighting).orElse(memory.lineage());
+        var withHighest =
+                revisions.highest(seen.name()).map(lineage::withSighting).orElse(lineage);
         var continuity = memory.mark()
                 .filter(_ -> memory.lost().isEmpty())
                 .flatMap(mark -> mark.findBreakOnHosts(seen))
@@ -365,12 +366,12 @@ public final class RevisionTracker {
                 .orElseGet(() -> continuityOf(memory, isChecked));
         var oldestKeys =
                 memory.mark().map(mark -> mark.evidence().oldest().created()).orElse(Map.of());
-        return seen.with(before)
-                .with(withHighest
+        return seen.withBefore(before)
+                .withLineage(withHighest
                         .withFoundersIn(seen)
-                        .with(continuity)
+                        .withContinuity(continuity)
                         .withOldestKeys(oldestKeys)
-                        .with(earlier.map(HistoryMark::v2).orElse(V2Store.OFF)));
+                        .withV2(earlier.map(HistoryMark::v2).orElse(V2Store.OFF)));
     }
 
     private static Continuity continuityOf(Memory memory, boolean isChecked) {
@@ -394,10 +395,11 @@ public final class RevisionTracker {
                 findLast(runs, PastRun::closesBreak).map(PastRun::name).orElse(""),
                 lastBreak.map(LostHistory::latest));
         var isRebuilt = !epoch.rebuiltBy().isEmpty()
-                && stored.filter(text -> text.after().equals(epoch.rebuiltBy())).isEmpty();
+                && stored.filter(text -> text.readAfter().equals(epoch.rebuiltBy()))
+                        .isEmpty();
         var lost =
                 lastBreak.filter(open -> !isRebuilt && runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
-        var ownMark = marks.readMark(cluster.name()).filter(text -> epoch.allows(text.after()));
+        var ownMark = marks.readMark(cluster.name()).filter(text -> epoch.allows(text.readAfter()));
         // Without a mark, a sighting is all there is. One from before a break that no rebuild has ended is not of
         // today.
         var mark = ownMark.map(MarkText::toMark)

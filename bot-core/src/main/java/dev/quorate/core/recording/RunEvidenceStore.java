@@ -16,8 +16,8 @@ public record RunEvidenceStore(Outbox outbox, ClusterName cluster, RunId run) {
     public Optional<RunEvidence> read() {
         return outbox.metadata(HistoryMarks.OWNER, key())
                 .map(MarkText::new)
-                .filter(text ->
-                        HistoryMarks.isReadable(text, cluster) && text.after().equals(run.value()))
+                .filter(text -> HistoryMarks.isReadable(text, cluster)
+                        && text.readAfter().equals(run.value()))
                 .map(MarkText::toRunEvidence);
     }
 

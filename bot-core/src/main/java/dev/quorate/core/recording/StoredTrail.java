@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodFacts;
@@ -22,12 +23,14 @@ import java.util.stream.Stream;
 ///
 /// - `machines`: for each host, the machine on which its member last served
 /// - `rejoined`: for each host that has become a member again without a plan, the run that had retired it
+@Copyable
 record StoredTrail(
         Map<Address, String> folders,
         Optional<DataTrail.Gap> gap,
         List<NewId> newIds,
         Map<Address, Machine> machines,
-        Map<Address, String> rejoined) {
+        Map<Address, String> rejoined)
+        implements StoredTrailBuilder.With {
     private static final int MAX_NEW_IDS = 50;
 
     /// The cluster had all data of `before` under the id `after`, as after a restore by hand. The bot had last seen
@@ -92,26 +95,21 @@ record StoredTrail(
         return String.join("\n", lines);
     }
 
-    StoredTrail with(NewId next) {
+    StoredTrail addNewId(NewId next) {
         var kept = newIds.stream().skip(Math.max(0, newIds.size() + 1 - MAX_NEW_IDS));
-        return new StoredTrail(
-                folders, gap, Stream.concat(kept, Stream.of(next)).toList(), machines, rejoined);
-    }
-
-    StoredTrail with(DataTrail.Gap next) {
-        return new StoredTrail(folders, Optional.of(next), newIds, machines, rejoined);
+        return withNewIds(Stream.concat(kept, Stream.of(next)).toList());
     }
 
     StoredTrail withRejoined(Address host, String run) {
         var known = new HashMap<>(rejoined);
         known.put(host, run);
-        return new StoredTrail(folders, gap, newIds, machines, known);
+        return withRejoined(known);
     }
 
     StoredTrail withoutMachine(Address host) {
         var known = new HashMap<>(machines);
         known.remove(host);
-        return new StoredTrail(folders, gap, newIds, known, rejoined);
+        return withMachines(known);
     }
 
     /// Notes the folder and the machine of each member that serves, and forgets the folders of other hosts.
@@ -128,7 +126,7 @@ record StoredTrail(
                     .filter(place -> !place.isEmpty() && seen.isServingAt(host.address()))
                     .ifPresent(place -> known.put(host.address(), place));
         }
-        return new StoredTrail(known, gap, newIds, machines, rejoined).withMachinesIn(seen);
+        return withFolders(known).withMachinesIn(seen);
     }
 
     /// It forgets no machine, because an observation may leave out the very host that is expected back.
@@ -139,6 +137,6 @@ record StoredTrail(
                 Machine.of(host).ifPresent(machine -> known.put(host.address(), machine));
             }
         }
-        return new StoredTrail(folders, gap, newIds, known, rejoined);
+        return withMachines(known);
     }
 }

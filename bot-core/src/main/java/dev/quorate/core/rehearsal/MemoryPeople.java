@@ -16,7 +16,7 @@ public record MemoryPeople(Map<People.Account, Person> accounts) implements Peop
 
     @Override
     public Optional<Person> findByAccount(Account account) {
-        return Optional.ofNullable(accounts.get(new Account(account.chat(), account.id())));
+        return Optional.ofNullable(accounts.get(Account.ofId(account.chat(), account.id())));
     }
 
     @Override

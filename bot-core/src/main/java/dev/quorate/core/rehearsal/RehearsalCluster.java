@@ -77,7 +77,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     public Inventory inventory(List<String> rooms) {
-        return new Inventory(name, world.endpoints(), world.nonMemberHosts(), rooms);
+        return Inventory.of(name, world.endpoints(), world.nonMemberHosts(), rooms);
     }
 
     /// etcd dies and its data is gone; systemd restarts it in vain.

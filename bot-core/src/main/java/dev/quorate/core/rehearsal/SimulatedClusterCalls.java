@@ -86,7 +86,7 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
     CallOutcome updatePeerUrl(MemberId id, Url url) {
         return via.data
                 .findMember(id)
-                .map(was -> new Member(id, was.name(), List.of(url), was.clientUrls(), was.learner()))
+                .map(was -> was.withPeerUrls(List.of(url)))
                 .map(renamed -> commitChange(data -> data.putMember(renamed), "updated " + id + " to " + url))
                 .orElseGet(() -> new CallOutcome.Refused("member " + id + " is not in the list"));
     }

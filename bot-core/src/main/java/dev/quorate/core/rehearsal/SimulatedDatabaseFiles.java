@@ -78,7 +78,7 @@ class SimulatedDatabaseFiles {
                 dataOn(host)
                         .filter(_ -> parts.contains(Vitals.Part.KEY_HISTORY))
                         .map(data -> KeyHistory.read(
-                                new KeyCount(data.revision, keyCounter.applyAsLong(data.newestChange)),
+                                KeyCount.of(data.revision, keyCounter.applyAsLong(data.newestChange)),
                                 data.compactRevision,
                                 revision -> OptionalLong.of(
                                         keyCounter.applyAsLong(data.newestChange.atRevision(revision))))),

@@ -48,11 +48,11 @@ final class SimulatedEtcdApi {
         var isCutOff =
                 world.findHost(endpoint.address()).filter(host -> host.isCutOff).isPresent();
         if (member.isEmpty() && !isCutOff) {
-            return new EndpointView.Silent(
+            return EndpointView.Silent.of(
                     endpoint, evidence(endpoint, RESPONSE_TIME), EndpointView.Silence.REFUSED, "connection refused");
         }
         if (member.filter(SimulatedMember::answersClients).isEmpty() || databases.isBlocked(endpoint.address())) {
-            return new EndpointView.Silent(
+            return EndpointView.Silent.of(
                     endpoint, evidence(endpoint, deadline), EndpointView.Silence.TIMEOUT, describeTimeout(deadline));
         }
         return new EndpointView.Answered(
@@ -220,7 +220,7 @@ final class SimulatedEtcdApi {
     private static EndpointView.Reading readLinearizable(SimulatedMember member) {
         var data = member.data;
         if (member.isLearner()) {
-            return new EndpointView.NotCurrent("it is a learner");
+            return EndpointView.NotCurrent.of("it is a learner");
         }
         return member.leader.isPresent()
                 ? new EndpointView.Current(revisionOf(member), data.members, data.alarms)

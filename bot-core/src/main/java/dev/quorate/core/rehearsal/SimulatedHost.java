@@ -303,7 +303,7 @@ class SimulatedHost {
                 .<WalResult>map(own -> new WalResult.Read(
                         own.logEnd(),
                         readDatabase(own)
-                                .map(stored -> stored.withSize(databaseBytes)
+                                .map(stored -> stored.withBytes(databaseBytes)
                                         .ownedBy(new HostView.WalIdentity(own.member, own.cluster))),
                         Optional.of(own.readV2Writes()).filter(_ -> hasV2Clients())))
                 .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
@@ -329,9 +329,9 @@ class SimulatedHost {
         var names = new TreeSet<>(dataDirEntries);
         wal.ifPresent(_ -> names.add("member"));
         dataSetAside.keySet().forEach(suffix -> names.add("member." + suffix));
-        var directory = new HostView.DataDirectory(
+        var directory = HostView.DataDirectory.of(
                         installation.dataDirectory(), true, "700", dataOwner, List.copyOf(names), wal)
-                .at(visibleData().map(SimulatedMemberData::times));
+                .withTimes(visibleData().map(SimulatedMemberData::times));
         var absent = List.of(new Symptoms.AbsentMount("/dev/sdb1", installation.dataDirectory(), "", true));
         var units = dependents.entrySet().stream()
                 .map(unit -> unit.getValue().toUnitFacts(unit.getKey()))
@@ -347,7 +347,7 @@ class SimulatedHost {
                 data.isPresent() ? WAL_BYTES : 0,
                 Optional.of(installedVersion),
                 List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"),
-                mounted ? Symptoms.NONE : new Symptoms(absent, new TreeSet<>(), "", 0, new TreeSet<>(), List.of()),
+                mounted ? Symptoms.NONE : Symptoms.NONE.withAbsentMounts(absent),
                 Map.of(),
                 new DependentUnits(units, true));
     }
@@ -382,6 +382,7 @@ class SimulatedHost {
                 Optional.empty(),
                 settingsFiles.entrySet().stream()
                         .map(file -> new HostView.DropIn(file.getKey(), Fingerprint.sha256(file.getValue())))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.LogLine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -21,15 +22,25 @@ final class SimulatedHostDetails {
 
     static HostExam of(SimulatedHost host, Instant now) {
         var disk = new HostExam.FileSystem(
-                "/", "/dev/vda1", Math.max(DISK_BYTES, host.freeBytes), host.freeBytes, 0, 0, false, List.of());
-        var exam = new HostExam(journalLines(host, now))
-                .with(disk)
-                .with(new HostLookups(List.of(), Optional.empty(), List.of(), findSettingLines(host), Optional.empty()))
-                .with(new HostExam.Memory(MEMORY_BYTES, MEMORY_BYTES / 2, new TreeMap<>()));
+                "/",
+                "/dev/vda1",
+                Math.max(DISK_BYTES, host.freeBytes),
+                host.freeBytes,
+                0,
+                0,
+                false,
+                List.of(),
+                0,
+                Map.of());
+        var exam = HostExam.ofLog(journalLines(host, now))
+                .withDisks(List.of(disk))
+                .withLookups(new HostLookups(
+                        List.of(), Optional.empty(), List.of(), findSettingLines(host), Optional.empty()))
+                .withMemory(Optional.of(new HostExam.Memory(MEMORY_BYTES, MEMORY_BYTES / 2, new TreeMap<>())));
         var state = host.frozen ? HostExam.EtcdProcess.State.STOPPED : HostExam.EtcdProcess.State.RUNNING;
         return host.running
-                ? exam.with(
-                        new HostExam.EtcdProcess(host.pid, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty()))
+                ? exam.withProcess(Optional.of(new HostExam.EtcdProcess(
+                        host.pid, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty(), 0)))
                 : exam;
     }
 
@@ -53,7 +64,7 @@ final class SimulatedHostDetails {
             var text = isWaiting
                     ? "failed to publish local member to cluster through raft"
                     : "ready to serve client requests";
-            return List.of(new LogLine(now, text));
+            return List.of(LogLine.ofEtcd(now, text));
         }
         if (!host.shouldRun) {
             return host.enabled
@@ -62,13 +73,13 @@ final class SimulatedHostDetails {
         }
         var log = new ArrayList<>(List.of(systemdLine(now, "Starting " + host.installation.describeUnit() + "...")));
         if (!host.exitMessage.isEmpty()) {
-            log.add(new LogLine(now, host.exitMessage));
+            log.add(LogLine.ofEtcd(now, host.exitMessage));
         }
         log.add(systemdLine(now, host.installation.unit() + ": Main process exited, code=exited, status=1/FAILURE"));
         return log;
     }
 
     private static LogLine systemdLine(Instant at, String text) {
-        return new LogLine(at, LogLine.Source.SYSTEMD, text);
+        return LogLine.parse(at, LogLine.Source.SYSTEMD, text);
     }
 }

@@ -57,8 +57,8 @@ final class SimulatedMember {
         if (!isReady) {
             leaderData
                     .findMember(data.member)
-                    .ifPresent(own -> leaderData.putMember(
-                            new Member(own.id(), name, own.peerUrls(), List.of(host.clientUrl()), own.learner())));
+                    .ifPresent(
+                            own -> leaderData.putMember(own.withName(name).withClientUrls(List.of(host.clientUrl()))));
         }
     }
 }

@@ -74,7 +74,7 @@ final class SimulatedMemberData {
                             new SimulatedMemberData(genesis.clusterId(), ids.getOrDefault(name, MemberId.NOBODY), now);
                     for (var founder : founders) {
                         var id = ids.getOrDefault(founder.name(), MemberId.NOBODY);
-                        data.putMember(new Member(id, "", founder.peerUrls(), List.of(), false));
+                        data.putMember(Member.of(id, "", founder.peerUrls(), List.of(), false));
                     }
                     data.index = founders.size();
                     return data;
@@ -158,7 +158,7 @@ final class SimulatedMemberData {
     /// Committing the log for a lone start also gives a learner its vote.
     void commitForLoneStart() {
         findMember(member).filter(Member::learner).ifPresent(own -> {
-            putMember(new Member(member, own.name(), own.peerUrls(), own.clientUrls(), false));
+            putMember(own.withId(member).withLearner(false));
             index++;
         });
     }
@@ -197,17 +197,19 @@ final class SimulatedMemberData {
                 .filter(line -> line.sameMinor(new Version(3, 5, 0)))
                 .isPresent();
         var last = Optional.of(newestChange).filter(change -> change.revision > 1);
-        var file = new DatabaseEnd(revision, index, last.map(SimulatedRevision::toStoredChange))
-                .withMembers(members.stream()
+        var file = DatabaseEnd.of(revision, index)
+                .withNewest(last.map(SimulatedRevision::toStoredChange))
+                .withMembersAndLearners(members.stream()
                         .map(one -> new StoredMembers.One(
                                 one.id(),
                                 one.learner() || (losesPromotions && promotedIds.contains(one.id())),
                                 one.peerUrls().getFirst().toString()))
                         .toList())
-                .withOldest(readOldestChanges(), compactRevision > 0)
-                .alarmed(alarms)
+                .withOldest(readOldestChanges())
+                .withCompacted(compactRevision > 0)
+                .withAlarms(alarms)
                 .withClusterVersion(clusterVersion)
-                .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
+                .withLastWrite(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
         return StoredMembership.correctRoles(
                 new StoredMembership.ConfState(memberIds(Member::voter), memberIds(Member::learner)), file);
     }

@@ -198,8 +198,7 @@ final class SimulatedRaft {
             case Change.Promote(var url) ->
                 data.findMember(url).ifPresent(member -> {
                     data.promotedIds = SimulatedMemberData.appendDistinct(data.promotedIds, member.id());
-                    data.putMember(
-                            new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false));
+                    data.putMember(member.withLearner(false));
                 });
             case Change.None _, Change.MoveLeader _, Change.Stop _, Change.Start _, Change.StandAlone _ -> {}
         }
@@ -219,6 +218,6 @@ final class SimulatedRaft {
         var id = MemberId.parse(
                         Fingerprint.sha256(peerUrl + " " + membersAdded++).substring(0, 16))
                 .orElseThrow();
-        return new Member(id, "", List.of(peerUrl), List.of(), learner);
+        return Member.of(id, "", List.of(peerUrl), List.of(), learner);
     }
 }

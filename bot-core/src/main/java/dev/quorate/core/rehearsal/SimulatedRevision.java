@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.StoredChange;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +101,6 @@ final class SimulatedRevision {
     }
 
     StoredChange toStoredChange() {
-        return new StoredChange(HexFormat.of().toHexDigits(changeNumber()), revision, revision);
+        return new StoredChange(HexFormat.of().toHexDigits(changeNumber()), revision, revision, new TreeMap<>());
     }
 }

@@ -28,7 +28,10 @@ final class SimulatedSnapshots {
             return new CallOutcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
         var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
-        byFileName.put(file, new Snapshot(clock.now(), "snapshots/" + file, bytes, sha256, revision, alarms));
+        byFileName.put(
+                file,
+                Snapshot.of(clock.now(), "snapshots/" + file, bytes, sha256, revision)
+                        .withAlarms(alarms));
         return new CallOutcome.Done(List.of("saved " + file));
     }
 

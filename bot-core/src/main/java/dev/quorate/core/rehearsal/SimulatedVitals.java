@@ -2,7 +2,6 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
@@ -40,12 +39,10 @@ final class SimulatedVitals {
         if (parts.contains(Vitals.Part.FOLLOWERS) && answering.isPresent()) {
             contents = contents.withFollowers(readFollowers(answering.get(), world));
         }
-        return new Vitals(
-                        Credentials.NONE,
-                        port,
-                        Optional.empty(),
-                        metrics.stream().toList())
-                .holding(contents);
+        return Vitals.NONE
+                .withClientPort(port)
+                .withSamples(metrics.stream().toList())
+                .withContents(contents);
     }
 
     private static Contents.Followers readFollowers(SimulatedMember leader, SimulationState world) {

@@ -11,16 +11,11 @@ import java.util.regex.Pattern;
 /// - `ofRun`: the same hash over the events of the run that ended there; empty if none did. It serves readers who have
 ///   only that run's events and so cannot compute `head`
 public record AuditCheckpoint(long position, String head, String ofRun) {
-    public static final AuditCheckpoint EMPTY = new AuditCheckpoint(0, "");
+    public static final AuditCheckpoint EMPTY = new AuditCheckpoint(0, "", "");
 
     private static final int SHORT_HASH_LENGTH = 32;
     private static final Pattern TEXT_FORMAT =
             Pattern.compile("([0-9]{1,15}):([0-9a-f]{16,64})(?::([0-9a-f]{16,64}))?");
-
-    /// Creates a checkpoint at which no run ended.
-    public AuditCheckpoint(long position, String head) {
-        this(position, head, "");
-    }
 
     /// Parses `412:9f3c2ab1...` or `412:9f3c2ab1...:77b0e1d2...`, with 16 to 64 digits each.
     public static Optional<AuditCheckpoint> parse(String text) {

@@ -207,7 +207,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
                 || health.healthyVoters().stream()
                         .filter(voter -> voter.isAt(host))
                         .anyMatch(voter -> !Arithmetic.of(health)
-                                .after(new Change.Stop(voter.id()))
+                                .apply(new Change.Stop(voter.id()))
                                 .quorum()
                                 .holds());
     }

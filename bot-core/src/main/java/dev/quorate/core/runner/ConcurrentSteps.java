@@ -28,7 +28,7 @@ final class ConcurrentSteps {
     private ConcurrentSteps() {}
 
     /// Returns the steps right after `first` that do the same on other hosts, as far as `seen` lets them begin now.
-    static List<StepAttempt> after(StepAttempt first, ClusterState seen) {
+    static List<StepAttempt> listFollowing(StepAttempt first, ClusterState seen) {
         if (first.mark().isUndo()
                 || !mayBeConcurrent(first.step())
                 || !(seen.health() instanceof ClusterHealth.NoQuorum)) {

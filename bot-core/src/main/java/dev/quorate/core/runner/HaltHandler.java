@@ -240,7 +240,7 @@ record HaltHandler(
 
     private ClusterState withPast(ClusterState seen, List<OpenRun> runs) {
         var known = past.addClusterHistory(seen, cluster.inventory());
-        return known.with(known.exam().beside(runs));
+        return known.withExam(known.exam().withRuns(runs));
     }
 
     private Advice advise(ClusterState seen) {

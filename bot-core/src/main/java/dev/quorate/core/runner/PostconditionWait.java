@@ -40,7 +40,7 @@ final class PostconditionWait {
         var since = holdsSince.orElse(now);
         holdsSince = Optional.of(since);
         if (now.minus(since).compareTo(attempt.requiredHoldTime()) >= 0) {
-            return new Verified(words, seen, false);
+            return new Verified(words, seen, false, true);
         }
         return run.isStopRequested() ? new Yield() : new Poll(timeout.nextPause());
     }

@@ -102,7 +102,7 @@ final class PredictedCluster {
         if (next.healthyVoters().stream().noneMatch(voter -> voter.id().equals(leader))) {
             leader = next.healthyVoters().getFirst().id();
         }
-        return next.ledBy(leader);
+        return next.withLeader(leader);
     }
 
     /// A member has a name from its first start on. One that etcd has yet to give an id gets a number.
@@ -113,7 +113,7 @@ final class PredictedCluster {
                         first -> first.id().equals(seat.id()) && first.peerUrl().equals(seat.peerUrl()));
         var hasStarted = startedPeers.contains(seat.peerUrl())
                 || listed.map(Member::started).orElse(!isNew);
-        return new Member(
+        return Member.of(
                 seat.id().isNobody()
                         ? newIds.computeIfAbsent(seat.peerUrl(), _ -> new MemberId(newIds.size() + 1L))
                         : seat.id(),

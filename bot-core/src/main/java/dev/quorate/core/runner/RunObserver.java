@@ -238,7 +238,7 @@ final class RunObserver implements AutoCloseable {
     }
 
     private boolean isConcurrentHostStale(Mark mark, ClusterState seen) {
-        return !ConcurrentSteps.after(new StepAttempt(plan, mark), seen).stream()
+        return !ConcurrentSteps.listFollowing(new StepAttempt(plan, mark), seen).stream()
                 .allMatch(this::isHostFresh);
     }
 
@@ -311,7 +311,7 @@ final class RunObserver implements AutoCloseable {
                 .filter(asked -> asked.compareTo(after.at()) > 0)
                 .isPresent();
         if ((touchedOnlyFiles || wereAskedSince) && isLatestFresh()) {
-            return remember(known.with(after.view()), true);
+            return remember(known.replaceHost(after.view()), true);
         }
         latestBeganAt = after.at();
         askedAfterActionAt = Optional.of(clock.elapsed());

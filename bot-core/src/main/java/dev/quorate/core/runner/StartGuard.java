@@ -83,7 +83,7 @@ record StartGuard(
             var read = withPast.apply(observer.withAllData(seen));
             return backup.isEmpty()
                     ? read
-                    : read.beside(Stream.concat(read.aside().stream(), BatchRunner.await(backup.get()).stream())
+                    : read.withAside(Stream.concat(read.aside().stream(), BatchRunner.await(backup.get()).stream())
                             .toList());
         }
     }

@@ -75,11 +75,11 @@ final class StepDecider {
             return run.isStopRequested() ? new Yield() : new Drift(seen, unexplained);
         }
         if (attempt.hasNothingToUndo()) {
-            return new Verified("nothing to undo", seen, true);
+            return new Verified("nothing to undo", seen, true, true);
         }
         var verdict = attempt.verify(seen);
         if (attempt.requiredHoldTime().isZero() && verdict instanceof Verdict.Holds(var words)) {
-            return new Verified(words, seen, attempt.step().changes());
+            return new Verified(words, seen, attempt.step().changes(), true);
         }
         if (attempt.isReadOnly()) {
             return verdict instanceof Verdict.Unchecked(var why) ? Verified.unchecked(why, seen) : new Verify();
@@ -247,7 +247,7 @@ final class StepDecider {
         if (mark.isUndo()
                 && attempt.actions().getLast().equals(blocked.action())
                 && seen.supervisor(blocked.host()).isPresent()) {
-            return new Verified(RefusedStartText.describeSkippedStart(blocked.host()), seen, false);
+            return new Verified(RefusedStartText.describeSkippedStart(blocked.host()), seen, false, true);
         }
         var advisesAbort = !mark.isUndo() && RefusedStartText.advisesAbort(blocked.verdict());
         var failure = new StepFailure(

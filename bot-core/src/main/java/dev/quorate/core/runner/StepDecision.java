@@ -18,9 +18,6 @@ sealed interface StepDecision {
     /// The step is done. `already` says that nothing had to be changed for it. Without `isChecked`, its check
     /// could not be made, and `proof` says why.
     record Verified(String proof, ClusterState seen, boolean already, boolean isChecked) implements StepDecision {
-        Verified(String proof, ClusterState seen, boolean already) {
-            this(proof, seen, already, true);
-        }
 
         static Verified unchecked(String why, ClusterState seen) {
             return new Verified(why, seen, false, false);

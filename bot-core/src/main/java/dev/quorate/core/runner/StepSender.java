@@ -31,7 +31,7 @@ final class StepSender {
     List<StepAttempt> recordIntentions(StepAttempt first, ClusterState seen) {
         var wanted = new ArrayList<>(List.of(first));
         if (run.progress().begun() < first.mark().step()) {
-            ConcurrentSteps.after(first, seen).stream()
+            ConcurrentSteps.listFollowing(first, seen).stream()
                     .takeWhile(run.observer()::isHostFresh)
                     .forEach(wanted::add);
         }

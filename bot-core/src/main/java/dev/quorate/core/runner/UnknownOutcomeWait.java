@@ -42,7 +42,7 @@ final class UnknownOutcomeWait {
 
     StepDecision decide(ClusterState seen) throws InterruptedException {
         return switch (attempt.verify(seen)) {
-            case Verdict.Holds(var words) -> new Verified(words, seen, false);
+            case Verdict.Holds(var words) -> new Verified(words, seen, false, true);
             case Verdict.Unchecked(var why) -> Verified.unchecked(why, seen);
             case Verdict.Not(var why, _) -> whileUnmet(seen, why);
         };

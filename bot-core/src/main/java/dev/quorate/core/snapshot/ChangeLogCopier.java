@@ -244,7 +244,7 @@ final class ChangeLogCopier {
             storage.put(path, watched);
             return true;
         });
-        log.updateOffSite(known -> known.with(file, bytes));
+        log.updateOffSite(known -> known.withFile(file, bytes));
     }
 
     /// A bucket may forbid deleting, which must not stop the copies.

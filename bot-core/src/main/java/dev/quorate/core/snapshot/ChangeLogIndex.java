@@ -174,13 +174,13 @@ final class ChangeLogIndex {
         // The copier must still see which of the bot's own files it has copied.
         for (var own : listFiles().sizes().keySet()) {
             var bytes = listed.get(own);
-            summary = bytes == null || summary.summaries().isEmpty() ? summary : summary.with(own, bytes);
+            summary = bytes == null || summary.summaries().isEmpty() ? summary : summary.withFile(own, bytes);
         }
         // It may have added files meanwhile.
         var before = Objects.requireNonNull(offSite.getAndSet(summary)).without(known);
         before.sizes().forEach((file, bytes) -> {
             if (!before.summaries().contains(file)) {
-                updateOffSite(now -> now.with(file, bytes));
+                updateOffSite(now -> now.withFile(file, bytes));
             }
         });
         return listed;

@@ -266,13 +266,17 @@ final class ChangeLogJob {
         var isLatest = word.equalsIgnoreCase("latest");
         var point = RestorePoint.parse(word, clock.now())
                 .filter(_ -> !Files.exists(index.ports().folder().path().resolve(word)));
-        var plain = point.isPresent() ? new SnapshotProvider.Ready(List.of()) : fetcher.obtain(word, progress);
+        var plain = point.isPresent()
+                ? new SnapshotProvider.Ready(List.of(), Optional.empty())
+                : fetcher.obtain(word, progress);
         if (!(plain instanceof SnapshotProvider.Ready ready)) {
             return plain;
         }
         if (!isLatest && point.isEmpty()) {
-            return new SnapshotProvider.Ready(Stream.concat(ready.remarks().stream(), restorer.remarksOn(word).stream())
-                    .toList());
+            return new SnapshotProvider.Ready(
+                    Stream.concat(ready.remarks().stream(), restorer.remarksOn(word).stream())
+                            .toList(),
+                    Optional.empty());
         }
         try (var reading = startReading(point.isPresent())) {
             var _ = examineLosses();

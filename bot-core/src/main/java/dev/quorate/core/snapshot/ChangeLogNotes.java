@@ -57,7 +57,8 @@ final class ChangeLogNotes {
                         Long.parseLong(words[2]),
                         Long.parseLong(words[3]),
                         Long.parseLong(words[4]),
-                        Instant.parse(words[5])));
+                        Instant.parse(words[5]),
+                        0));
             default -> throw new IllegalArgumentException();
         }
     }

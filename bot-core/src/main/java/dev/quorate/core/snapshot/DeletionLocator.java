@@ -106,7 +106,7 @@ final class DeletionLocator {
                 .toList();
         return large.size() < 2
                 ? Optional.empty()
-                : Optional.of(new KeyFall(had, new KeyCount(large.getLast().last(), 0)));
+                : Optional.of(KeyFall.between(had, KeyCount.of(large.getLast().last(), 0)));
     }
 
     private void begin(Snapshot base, ChangeLogCatalog.Stretch stretch, KeyFall fall) throws IOException {

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -182,7 +183,7 @@ final class LocalSnapshotJob {
     }
 
     private void recordResult(Snapshot snapshot, Proof proof) throws IOException {
-        index.updateMetadata(snapshot, noted -> noted.with(proof));
+        index.updateMetadata(snapshot, noted -> noted.provenBy(proof));
         LOG.info("{} {}: {}", proof.kind().word(), snapshot.path(), proof.detail());
         if (proof.kind() == Proof.Kind.DAMAGED) {
             notifier.tellOnce(DAMAGED_NOTICE, notifier.text().snapshotDamaged(snapshot.fileName(), proof.detail()));
@@ -191,7 +192,15 @@ final class LocalSnapshotJob {
 
     /// Any thread may call it.
     void noteDamage(Snapshot snapshot, String why) throws IOException {
-        recordResult(snapshot, new Proof(Proof.Kind.DAMAGED, clock.now(), why));
+        recordResult(
+                snapshot,
+                new Proof(
+                        Proof.Kind.DAMAGED,
+                        clock.now(),
+                        why,
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty()));
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.

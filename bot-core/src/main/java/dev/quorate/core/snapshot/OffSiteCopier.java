@@ -236,7 +236,7 @@ final class OffSiteCopier {
         var catalog = index.catalog();
         for (var copy : index.scheduleState().offSite().orElseThrow().copies()) {
             var found = catalog.findByName(copy.fileName()).orElse(copy);
-            var completed = copy.with(copy.provenance().fillGapsFrom(found.provenance()));
+            var completed = copy.withProvenance(copy.provenance().fillGapsFrom(found.provenance()));
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
                 if (index.ports().findSnapshot(copy.fileName()).isEmpty()
                         && catalog.listPreLossSnapshots(catalog.all().getFirst())

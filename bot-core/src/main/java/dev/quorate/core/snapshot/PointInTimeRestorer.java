@@ -82,7 +82,8 @@ final class PointInTimeRestorer {
             ChangeLogReading reading, SnapshotProvider.Ready plain, Consumer<String> progress) {
         try {
             return reading.run(catalog -> {
-                var seen = index.withoutObservation().with(index.scheduleState().with(toState(catalog)));
+                var seen = index.withoutObservation()
+                        .withSchedule(index.scheduleState().withChangeLog(toState(catalog)));
                 var question = LatestRestoreGuard.findRefusal(seen, Survey.chooseRestore(seen), Optional.empty());
                 if (question.isPresent()) {
                     return new SnapshotProvider.Failed(question.get());
@@ -413,7 +414,7 @@ final class PointInTimeRestorer {
                 deleteUnused();
                 var origin = Provenance.by(Provenance.Maker.REPLAY)
                         .from(target.stretch().timeline().cluster())
-                        .with(new Provenance.History(false, Optional.empty(), Optional.of(base.at())));
+                        .withHistory(new Provenance.History(false, Optional.empty(), Optional.of(base.at())));
                 // The size of the result is not known yet, so only a disk that really runs short ends the replay.
                 var guarded = ports.cancelIfDiskLow(0, cancel);
                 var unknown = log.ports()
@@ -423,7 +424,8 @@ final class PointInTimeRestorer {
                                 changes,
                                 (bytes, sha256, content) -> ports.folder()
                                         .receive(
-                                                new Snapshot(at, name, bytes, sha256, target.revision()).with(origin),
+                                                Snapshot.of(at, name, bytes, sha256, target.revision())
+                                                        .withProvenance(origin),
                                                 content,
                                                 guarded),
                                 guarded);

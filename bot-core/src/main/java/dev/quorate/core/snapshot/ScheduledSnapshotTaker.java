@@ -71,7 +71,8 @@ final class ScheduledSnapshotTaker {
                 noted -> index.withNextSequence(noted)
                         .scheduled(hash)
                         .withAgreement(chosen.agreement())
-                        .with(new Provenance.History(false, lineage.snapshots().settled(), Optional.empty())));
+                        .withHistory(new Provenance.History(
+                                false, lineage.snapshots().settled(), Optional.empty())));
         failures = 0;
         notifier.reportAgreement(chosen);
         return saved;
@@ -88,7 +89,7 @@ final class ScheduledSnapshotTaker {
         if (lost.isPresent()) {
             var why = "the write of revision " + lost.get().revision() + " is no longer in the cluster";
             index.updateMetadata(last, noted -> noted.heldBeforeBreak(why));
-            notifier.reportHold(last.with(last.provenance().heldBeforeBreak(why)));
+            notifier.reportHold(last.withProvenance(last.provenance().heldBeforeBreak(why)));
         }
     }
 

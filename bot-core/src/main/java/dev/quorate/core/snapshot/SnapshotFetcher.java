@@ -13,6 +13,7 @@ import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -27,7 +28,7 @@ final class SnapshotFetcher {
     private static final int MAX_NAMED_COPIES = 5;
     /// How long a restore waits for a listing or a count that it can do without.
     static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
-    private static final SnapshotProvider.Result READY = new SnapshotProvider.Ready(List.of());
+    private static final SnapshotProvider.Result READY = new SnapshotProvider.Ready(List.of(), Optional.empty());
 
     private final SnapshotIndex index;
     private final SnapshotPorts ports;
@@ -83,7 +84,7 @@ final class SnapshotFetcher {
                 return new SnapshotProvider.Ready(List.of(Remark.warning(storage.name()
                         + " may have a better snapshot than this one, but I could not get it: "
                         + IoErrorText.describe(e)
-                        + ".")));
+                        + ".")), Optional.empty());
             }
             if (index.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
                 throw e;
@@ -112,7 +113,7 @@ final class SnapshotFetcher {
         var copy = index.offSiteCatalog().findByName(name);
         if (copy.isPresent()) {
             var more = index.catalog().findByName(name).orElse(copy.get()).provenance();
-            fetch(copy.get().with(copy.get().provenance().fillGapsFrom(more)), progress);
+            fetch(copy.get().withProvenance(copy.get().provenance().fillGapsFrom(more)), progress);
         } else if (!copies.isEmpty() && file.isEmpty()) {
             var searched = ports.folder().path() + " or in " + storage.get().name();
             return refusal(
@@ -145,7 +146,7 @@ final class SnapshotFetcher {
                     + ". I will post the plan afterwards.");
             calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
-                    var fetched = copy.with(copy.provenance().asFetched());
+                    var fetched = copy.withProvenance(copy.provenance().asFetched());
                     ports.folder().receive(fetched, bytes, ports.cancelIfDiskLow(0, watched));
                 }
                 return true;

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -89,12 +90,12 @@ final class SnapshotIndex {
 
     /// All that is known without asking the cluster.
     ClusterState withoutObservation() {
-        return filesAlone().with(lineage()).with(scheduleState());
+        return filesAlone().withLineage(lineage()).withSchedule(scheduleState());
     }
 
     /// What the files on the bot's disk say by themselves.
     ClusterState filesAlone() {
-        return new ClusterState(ports.cluster(), clock.now(), List.of(), List.of(), files());
+        return ClusterState.of(ports.cluster(), clock.now(), List.of(), List.of(), files());
     }
 
     void setFault(Fault fault, Optional<String> why) {
@@ -124,7 +125,9 @@ final class SnapshotIndex {
     synchronized void updateMetadata(Snapshot snapshot, UnaryOperator<Provenance> change) throws IOException {
         var now = ports.findSnapshot(snapshot.fileName());
         if (now.isPresent()) {
-            ports.folder().writeMetadata(now.get().with(change.apply(now.get().provenance())));
+            ports.folder()
+                    .writeMetadata(
+                            now.get().withProvenance(change.apply(now.get().provenance())));
             notesWritten.incrementAndGet();
         }
     }
@@ -245,12 +248,13 @@ final class SnapshotIndex {
                 .or(() -> copy.storedBytes() < noted.bytes()
                         ? Optional.of(toDamagedResult("it is smaller than its metadata file says"))
                         : Optional.empty())
-                .map(proof -> noted.with(noted.provenance().with(proof)))
+                .map(proof -> noted.withProvenance(noted.provenance().provenBy(proof)))
                 .orElse(noted);
     }
 
     private Proof toDamagedResult(String why) {
-        return new Proof(Proof.Kind.DAMAGED, clock.now(), why);
+        return new Proof(
+                Proof.Kind.DAMAGED, clock.now(), why, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
     }
 
     /// A snapshot that cannot be read only makes some expired keys look deleted, so it counts as an empty one.

@@ -61,7 +61,10 @@ public final class SnapshotMetadata {
     /// otherwise be read from the file.
     public static SnapshotMetadata forCopy(Snapshot snapshot) {
         var known = snapshot.provenance().withoutCopy();
-        var made = of(snapshot.with(snapshot.keyCount().map(known::withKeyCount).orElse(known)), Optional.empty());
+        var made = of(
+                snapshot.withProvenance(
+                        snapshot.keyCount().map(known::withKeyCount).orElse(known)),
+                Optional.empty());
         List.of("proof.detail", "proof.keys", "proof.keys.unleased", "proof.keys.permanent")
                 .forEach(made.properties::remove);
         snapshot.alarms().stream()
@@ -145,8 +148,9 @@ public final class SnapshotMetadata {
                 return Optional.empty();
             }
             var known = readProvenance(defaultMaker);
-            return Optional.of(new Snapshot(
-                    readTime("time"), path, readNumber("bytes"), sha256, readNumber("revision"), alarms, known));
+            return Optional.of(Snapshot.of(readTime("time"), path, readNumber("bytes"), sha256, readNumber("revision"))
+                    .withAlarms(alarms)
+                    .withProvenance(known));
         } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }

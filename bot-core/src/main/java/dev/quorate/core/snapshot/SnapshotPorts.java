@@ -36,17 +36,6 @@ public record SnapshotPorts(
             ChangeReplayer replayer,
             Optional<ChangeLogStorage> offSiteStorage) {}
 
-    /// For a cluster without a change log.
-    public SnapshotPorts(
-            ClusterName cluster,
-            Optional<SnapshotSchedule> schedule,
-            SnapshotSource source,
-            SnapshotFolder folder,
-            RestoreTester tester,
-            Optional<OffSiteStorage> offSiteStorage) {
-        this(cluster, schedule, source, folder, tester, offSiteStorage, Optional.empty());
-    }
-
     /// Begins the names of scheduled snapshots.
     String scheduledPrefix() {
         return cluster + "-scheduled-";

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 
 /// Brings the snapshot that somebody names into the bot's folder, before a plan is made from it.
 public interface SnapshotProvider {
-    SnapshotProvider NONE = (_, _, _) -> new Ready(List.of());
+    SnapshotProvider NONE = (_, _, _) -> new Ready(List.of(), Optional.empty());
 
     /// `word` is a file name, `latest`, or a moment in the change log. `progress` is told if this may take long.
     Result obtain(ClusterName cluster, String word, Consumer<String> progress) throws InterruptedException;
@@ -97,10 +97,6 @@ public interface SnapshotProvider {
     /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card. `fileName` is the
     /// snapshot that the change log has made of the word.
     record Ready(List<Remark> remarks, Optional<String> fileName) implements Result {
-
-        public Ready(List<Remark> remarks) {
-            this(remarks, Optional.empty());
-        }
 
         public Plan addTo(Plan plan) {
             return plan.withMoreRemarks(remarks);

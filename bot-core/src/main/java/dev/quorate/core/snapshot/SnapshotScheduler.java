@@ -204,7 +204,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     private void deleteUnusedCopies(SnapshotPorts ports) {
         try {
-            KeyFolder.beside(ports.folder()).deleteUnused(this::keyFilesInUse, clock.retentionTime());
+            KeyFolder.of(ports.folder()).deleteUnused(this::keyFilesInUse, clock.retentionTime());
             ports.deleteUnusedRestoreCopies(this::snapshotsInUse, clock.retentionTime());
         } catch (IOException e) {
             LOG.warn(
@@ -375,7 +375,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
             var ports = found.known().ports();
             var cancel = ports.cancelIfDiskLow(0, this::requireLeadingBot);
             var finder = new PastKeysFinder(found.known(), found.fetcher(), found.changeLog(), request, cancel);
-            var kept = new KeptKeys(KeyFolder.beside(ports.folder()), request.cluster() + " " + request.words());
+            var kept = new KeptKeys(KeyFolder.of(ports.folder()), request.cluster() + " " + request.words());
             return work.stage(new KeyStager(finder, request.etcd(), kept, cancel, clock.now()));
         } finally {
             activeRestores.decrementAndGet();

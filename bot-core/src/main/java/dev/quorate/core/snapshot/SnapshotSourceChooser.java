@@ -41,7 +41,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
                 .max(Comparator.comparing((List<EndpointView.Answered> views) ->
                                 lineage.accepts(views.getFirst().status().clusterId()))
                         .thenComparingInt(List::size))
-                .map(views -> new ClusterState(ports.cluster(), clock.now(), List.copyOf(views), List.of(), List.of()))
+                .map(views -> ClusterState.of(ports.cluster(), clock.now(), List.copyOf(views), List.of(), List.of()))
                 .orElseThrow(() -> new IOException("I cannot reach any member that has a quorum"));
     }
 

@@ -23,8 +23,8 @@ record ActiveFault(
         marks = Map.copyOf(marks);
     }
 
-    ActiveFault(Map<String, Duration> marks, String signs, Urgency urgency) {
-        this(marks, _ -> false, signs, urgency, false);
+    static ActiveFault of(Map<String, Duration> marks, String signs, Urgency urgency) {
+        return new ActiveFault(marks, _ -> false, signs, urgency, false);
     }
 
     /// Whether people are called, or only shown the notice.

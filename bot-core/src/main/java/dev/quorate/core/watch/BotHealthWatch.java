@@ -46,7 +46,7 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
         if (!late.isEmpty()) {
             faults.put(
                     IncidentTopic.BOT_LATE,
-                    new ActiveFault(Map.of(IncidentTopic.BOT_LATE.name(), every), "", Urgency.NONE));
+                    ActiveFault.of(Map.of(IncidentTopic.BOT_LATE.name(), every), "", Urgency.NONE));
         }
         hasPagers = !pagers.isEmpty();
         var known = pagers.stream().flatMap(pager -> pager.status().stream()).toList();
@@ -54,7 +54,7 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
             pagerFailure = known.getFirst().failure().orElseThrow();
             var wait = known.getFirst().hasAlerts() ? every : PAGER_GRACE;
             faults.put(
-                    IncidentTopic.PAGING, new ActiveFault(Map.of(IncidentTopic.PAGING.name(), wait), "", Urgency.NONE));
+                    IncidentTopic.PAGING, ActiveFault.of(Map.of(IncidentTopic.PAGING.name(), wait), "", Urgency.NONE));
         }
         var clock = sharedParts.clock();
         Predicate<IncidentTopic> judged = topic -> !topic.equals(IncidentTopic.PAGING) || known.size() == pagers.size();

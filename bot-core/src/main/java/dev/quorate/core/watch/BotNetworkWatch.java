@@ -80,7 +80,7 @@ final class BotNetworkWatch {
             var marks = new HashMap<>(Map.of(FaultKeys.SILENCE, settings.every()));
             cutOffClusters.forEach(
                     name -> marks.put(silentClusters.getOrDefault(name, FaultKeys.SILENCE), settings.every()));
-            var fault = new ActiveFault(marks, cutOffClusters.toString(), Urgency.OUTAGE);
+            var fault = ActiveFault.of(marks, cutOffClusters.toString(), Urgency.OUTAGE);
             // While one cluster is left, it is not over, and that one gets a notice of its own.
             var faults = cutOffClusters.isEmpty()
                     ? Map.<IncidentTopic, ActiveFault>of()

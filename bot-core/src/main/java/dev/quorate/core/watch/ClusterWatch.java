@@ -266,7 +266,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                     var isNew = incidentNotifier.findOpenNotice(topic).isEmpty();
                     faults.merge(
                             topic,
-                            new ActiveFault(Map.of(FaultKeys.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
+                            ActiveFault.of(Map.of(FaultKeys.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
                             (seen, _) -> seen.withAlerts(
                                     names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
                 });

@@ -122,7 +122,7 @@ final class FaultDiagnoser {
             var report = reportRepair(poll, subject.posted());
             return Optional.of(FaultExplanation.of(subject.fault(), report)
                     .withNextStep(report.rows())
-                    .as(Completeness.LEFT_TO_PLAN));
+                    .withCompleteness(Completeness.LEFT_TO_PLAN));
         }
         var wait = pollInterval.multipliedBy(3).dividedBy(10);
         // A timeout may come from members that are only slow, which the observation of the hosts finds out.
@@ -138,7 +138,9 @@ final class FaultDiagnoser {
         if (withHosts.isPresent()) {
             return explain(subject, new FaultFinder(poll, rules), withHosts.get())
                     .map(found -> assess(found, subject, poll, withHosts.get()))
-                    .map(found -> hasFailedReads(withHosts.get()) ? found.as(Completeness.READS_FAILED) : found);
+                    .map(found -> hasFailedReads(withHosts.get())
+                            ? found.withCompleteness(Completeness.READS_FAILED)
+                            : found);
         }
         var isOverdue = !subject.news().isEmpty()
                 && (isCertain
@@ -147,7 +149,7 @@ final class FaultDiagnoser {
         var keys = subject.fault().marks().keySet();
         return isOverdue
                 ? Optional.of(new FaultExplanation(
-                        IncidentText.reportWithoutCause(poll), keys, Completeness.PENDING, List.of()))
+                        IncidentText.reportWithoutCause(poll), keys, Completeness.PENDING, List.of(), Optional.empty()))
                 : Optional.empty();
     }
 
@@ -183,7 +185,8 @@ final class FaultDiagnoser {
                                         .forRoom(),
                                 marks,
                                 Completeness.COMPLETE,
-                                shown.rows());
+                                shown.rows(),
+                                Optional.empty());
                     });
         }
         var shown = findingsOn(subject.topic(), all).stream()
@@ -204,7 +207,7 @@ final class FaultDiagnoser {
                 ? List.<Finding>of()
                 : findingsOn(
                         IncidentTopic.MEMBERS,
-                        Findings.detect(seen.with(seen.exam().beside(List.of()))));
+                        Findings.detect(seen.withExam(seen.exam().withRuns(List.of()))));
         var polled = findingsOn(IncidentTopic.MEMBERS, poll.findings());
         var others = onOwnHosts.stream()
                 .filter(loss -> polled.stream().noneMatch(one -> one.code().equals(loss.code())));

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.IncidentEvent;
 import java.util.List;
@@ -14,19 +15,17 @@ import java.util.stream.Collectors;
 /// - `marks`: the faults that they tell of
 /// - `nextStep`: the report's advice alone, for a pager; empty if it has none
 /// - `assessment`: empty if no cluster was observed
+@Copyable
 record FaultExplanation(
         Report report,
         Set<String> marks,
         Completeness completeness,
         List<Report.Row> nextStep,
-        Optional<IncidentEvent.Assessed> assessment) {
+        Optional<IncidentEvent.Assessed> assessment)
+        implements FaultExplanationBuilder.With {
     FaultExplanation {
         marks = Set.copyOf(marks);
         nextStep = List.copyOf(nextStep);
-    }
-
-    FaultExplanation(Report report, Set<String> marks, Completeness completeness, List<Report.Row> nextStep) {
-        this(report, marks, completeness, nextStep, Optional.empty());
     }
 
     enum Completeness {
@@ -39,29 +38,20 @@ record FaultExplanation(
         LEFT_TO_PLAN
     }
 
-    FaultExplanation as(Completeness other) {
-        return new FaultExplanation(report, marks, other, nextStep, assessment);
-    }
-
     FaultExplanation withAssessment(IncidentEvent.Assessed assessed) {
-        return new FaultExplanation(report, marks, completeness, nextStep, Optional.of(assessed));
+        return withAssessment(Optional.of(assessed));
     }
 
     static FaultExplanation of(ActiveFault fault, Report report) {
-        return new FaultExplanation(report, fault.marks().keySet(), Completeness.COMPLETE, List.of());
-    }
-
-    FaultExplanation withNextStep(List<Report.Row> rows) {
-        return new FaultExplanation(report, marks, completeness, rows, assessment);
+        return new FaultExplanation(report, fault.marks().keySet(), Completeness.COMPLETE, List.of(), Optional.empty());
     }
 
     FaultExplanation keepingMarks(Predicate<String> isKept) {
-        return new FaultExplanation(
-                report, marks.stream().filter(isKept).collect(Collectors.toSet()), completeness, nextStep, assessment);
+        return withMarks(marks.stream().filter(isKept).collect(Collectors.toSet()));
     }
 
     FaultExplanation mapReport(UnaryOperator<Report> change) {
-        return new FaultExplanation(change.apply(report), marks, completeness, nextStep, assessment);
+        return withReport(change.apply(report));
     }
 
     /// Changes each command for the bot, wherever it stands.
@@ -70,13 +60,9 @@ record FaultExplanation(
                 row -> row.style() == Report.Style.COMMAND && report.buttons().contains(row.text())
                         ? Report.Row.command(change.apply(row.text()))
                         : row;
-        return new FaultExplanation(
-                Report.of(report.rows().stream().map(changed).toList())
+        return withReport(Report.of(report.rows().stream().map(changed).toList())
                         .about(report.findings())
-                        .offering(report.buttons().stream().map(change).toList()),
-                marks,
-                completeness,
-                nextStep.stream().map(changed).toList(),
-                assessment);
+                        .offering(report.buttons().stream().map(change).toList()))
+                .withNextStep(nextStep.stream().map(changed).toList());
     }
 }

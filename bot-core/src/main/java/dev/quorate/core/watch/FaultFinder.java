@@ -103,7 +103,7 @@ record FaultFinder(PollResult poll, CallRules rules) {
     private ActiveFault toFault(IncidentTopic topic, List<Finding> findings) {
         if (topic.isAboutSnapshots()) {
             // The schedule has waited already, and nobody needs to get up for it.
-            return new ActiveFault(Map.of(topic.name(), Duration.ZERO), topic.name(), Urgency.NONE);
+            return ActiveFault.of(Map.of(topic.name(), Duration.ZERO), topic.name(), Urgency.NONE);
         }
         var marks = new TreeMap<String, Duration>();
         for (var finding : findings) {

@@ -26,7 +26,7 @@ final class HostReadings {
 
     /// Returns the observation with the earlier readings, and remembers what it has read itself.
     synchronized ClusterState exchange(ClusterState seen) {
-        var withEarlier = seen.with(seen.exam().after(seen.exam().past().withHosts(readings)));
+        var withEarlier = seen.withExam(seen.exam().withPast(seen.exam().past().withHosts(readings)));
         for (var member : lastObserved.entrySet()) {
             if (!seen.at().isBefore(member.getValue())) {
                 member.setValue(seen.at());

@@ -13,6 +13,7 @@ import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.watch.polling.PollResult;
 import java.util.List;
+import java.util.Optional;
 
 /// Turns a diagnosis into the values from which a post-mortem is written.
 final class IncidentAssessor {
@@ -31,13 +32,14 @@ final class IncidentAssessor {
                 faults.stream()
                         .filter(finding -> belongsTo(topic, finding, seen) || isLeadingCause(finding, faults))
                         .map(IncidentAssessor::toFault)
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     /// For a fault of the bot's own network, which says nothing about any cluster.
     static IncidentEvent.Assessed assessUnseen(List<Finding> reported) {
         var faults = reported.stream().filter(FaultFinder::countsAsFault).map(IncidentAssessor::toFault);
-        return new IncidentEvent.Assessed(Service.UNKNOWN, new Quorum(0, 0), faults.toList());
+        return new IncidentEvent.Assessed(Service.UNKNOWN, new Quorum(0, 0), faults.toList(), Optional.empty());
     }
 
     /// The notice about the members also lists what is wrong with those that are up, which did not cause it.

@@ -260,7 +260,8 @@ final class IncidentNotifier {
 
     private void postToTerminals(PostedNotice message, Notice.Incident.Stage stage, Report report, boolean calls) {
         LOG.info("told: {}", report.rows().getFirst().text());
-        var notice = new Notice.Incident(message.id(), cluster, stage, report, calls ? incidents.people() : List.of());
+        var notice = new Notice.Incident(
+                message.id(), cluster, stage, report, calls ? incidents.people() : List.of(), Optional.empty());
         terminals.forEach(place -> environment.rooms().accept(place, notice));
     }
 

@@ -127,7 +127,7 @@ public final class IncidentRecorder {
                 + recentIncidents().size();
         var repeated = PagerAlerts.findRepetition(opened, recentIncidents());
         var incident = publishChange(Incident.of(IncidentId.of(opened.since(), unique), now, opened));
-        return repeated.map(event -> publishChange(incident.with(now, event))).orElse(incident);
+        return repeated.map(event -> publishChange(incident.append(now, event))).orElse(incident);
     }
 
     /// Returns the incident with the event. Returns empty, and adds nothing, if the incident is over; only its return
@@ -135,7 +135,7 @@ public final class IncidentRecorder {
     public synchronized Optional<Incident> addEvent(IncidentId id, IncidentEvent event) {
         return Optional.ofNullable(recentById.get(id))
                 .filter(incident -> incident.isOpen() != (event instanceof IncidentEvent.Returned))
-                .map(incident -> publishChange(incident.with(clock.now(), event)));
+                .map(incident -> publishChange(incident.append(clock.now(), event)));
     }
 
     /// Adds the plan to the open incidents of its cluster that it can be about. It stays with the one that it has

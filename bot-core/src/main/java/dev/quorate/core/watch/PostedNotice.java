@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.watch.polling.FaultKeys;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// - `marks`: what people were told of. Those that have ended since have a prefix
 /// - `what`: its cause as last known, for when it is over
 /// - `shown`: stands for the text that the rooms have; empty until they have one
+@Copyable
 record PostedNotice(
         IncidentTopic topic,
         String id,
@@ -27,7 +29,8 @@ record PostedNotice(
         Optional<Instant> ended,
         Set<String> marks,
         String what,
-        String shown) {
+        String shown)
+        implements PostedNoticeBuilder.With {
 
     /// A fault key for the notice's last text, since the edits before it leave only the mildest cause.
     static final String LOST_QUORUM = "lost-quorum";
@@ -105,30 +108,30 @@ record PostedNotice(
                 .filter(faultKey -> !faultKey.startsWith(ENDED_PREFIX)
                         || !isLongGone.test(faultKey.substring(ENDED_PREFIX.length())))
                 .collect(Collectors.toSet());
-        return new PostedNotice(topic, id, began, returned, times, ended, markEnded(left, isOver), what, shown);
+        return withMarks(markEnded(left, isOver));
     }
 
     PostedNotice reopenedAt(Instant at) {
-        return new PostedNotice(topic, id, began, at, times + 1, Optional.empty(), marks, what, shown);
+        return withReturned(at).withTimes(times + 1).withEnded(Optional.empty());
     }
 
     PostedNotice endedAt(Instant at) {
-        return new PostedNotice(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
+        return withEnded(Optional.of(at));
     }
 
     /// The same fault in a new notice, which no room has yet.
     PostedNotice withNewId(String newId) {
-        return new PostedNotice(topic, newId, began, returned, times, ended, marks, what, "");
+        return withId(newId).withShown("");
     }
 
     PostedNotice withShownText(String text, String cause) {
-        return new PostedNotice(topic, id, began, returned, times, ended, marks, cause, text);
+        return withWhat(cause).withShown(text);
     }
 
     PostedNotice withFaultKey(String faultKey) {
         var more = new HashSet<>(marks);
         more.add(faultKey);
-        return new PostedNotice(topic, id, began, returned, times, ended, more, what, shown);
+        return withMarks(more);
     }
 
     List<String> toRow() {

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Copyable;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.notice.IncidentTurn;
@@ -20,6 +21,7 @@ import java.util.List;
 /// - `seenKey`, `seenSince`: the present state, told or not
 /// - `incident`, `toldEvents`: the incident, and how many of its events have been told
 
+@Copyable
 record TurnHistory(
         String alarm,
         String message,
@@ -29,7 +31,8 @@ record TurnHistory(
         String seenKey,
         Instant seenSince,
         String incident,
-        int toldEvents) {
+        int toldEvents)
+        implements TurnHistoryBuilder.With {
 
     static final Duration SETTLE_TIME = FaultEscalator.RELAPSE_CALL_DELAY;
     private static final int MAX_REPEATS = 2;
@@ -82,16 +85,10 @@ record TurnHistory(
 
     private TurnHistory see(Standing now, Instant at) {
         var isCalm = at.isAfter(seenSince.plus(FaultEscalator.RECURRENCE_WINDOW));
-        return new TurnHistory(
-                alarm,
-                message,
-                told,
-                isCalm ? List.of() : toldKeys,
-                isFlapping && !isCalm,
-                now.key(),
-                now.key().equals(seenKey) ? seenSince : at,
-                incident,
-                toldEvents);
+        return withToldKeys(isCalm ? List.of() : toldKeys)
+                .withIsFlapping(isFlapping && !isCalm)
+                .withSeenKey(now.key())
+                .withSeenSince(now.key().equals(seenKey) ? seenSince : at);
     }
 
     private IncidentTurn.Kind chooseForNewState(Standing now, Occasion occasion) {
@@ -122,16 +119,7 @@ record TurnHistory(
 
     TurnHistory withEventsTold(Incident recorded) {
         var id = recorded.id().value();
-        return new TurnHistory(
-                alarm,
-                message,
-                told,
-                toldKeys,
-                isFlapping,
-                seenKey,
-                seenSince,
-                id,
-                recorded.entries().size());
+        return withIncident(id).withToldEvents(recorded.entries().size());
     }
 
     List<List<String>> toRows() {

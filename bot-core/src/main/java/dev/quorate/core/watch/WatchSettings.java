@@ -34,8 +34,8 @@ public record WatchSettings(
         hostCheckIntervals = Map.copyOf(hostCheckIntervals);
     }
 
-    public WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every) {
-        this(onCall, showsAll, every, Map.of(), Map.of(), true);
+    public static WatchSettings of(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every) {
+        return new WatchSettings(onCall, showsAll, every, Map.of(), Map.of(), true);
     }
 
     public WatchSettings withoutStore() {

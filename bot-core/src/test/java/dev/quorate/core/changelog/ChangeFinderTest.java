@@ -452,7 +452,7 @@ final class ChangeFinderTest {
 
     @Test
     void a_time_without_changes_reads_no_snapshot() throws IOException {
-        var counter = new ChangeCounter(new ChangeQuery(KeyPattern.ALL, ChangeKind.ALL), from, now);
+        var counter = new ChangeCounter(new ChangeQuery(KeyPattern.ALL, ChangeKind.ALL, Map.of()), from, now);
         var read = new ArrayList<String>();
         var base = new ChangeCounter.Base(1, now, (_, _) -> read.add("values"));
 

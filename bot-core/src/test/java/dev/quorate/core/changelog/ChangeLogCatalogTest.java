@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -46,8 +47,8 @@ final class ChangeLogCatalogTest {
     }
 
     private void snapshot(long revision, long shift) {
-        snapshots.addFirst(new Snapshot(minute(revision + shift), "s" + (revision + shift), 1, "", revision)
-                .with(Provenance.by(Provenance.Maker.SCHEDULE).from(CLUSTER)));
+        snapshots.addFirst(Snapshot.of(minute(revision + shift), "s" + (revision + shift), 1, "", revision)
+                .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE).from(CLUSTER)));
     }
 
     private ChangeLogCatalog catalog() {
@@ -134,13 +135,22 @@ final class ChangeLogCatalogTest {
         snapshot(90, 0);
         assertThat(expired(200, 90)).as("before its test").isEmpty();
         assertThat(expired(200, 100)).as("if no test comes").containsExactly(10L, 20L);
-        noteOnNewest(known -> known.with(new Proof(Proof.Kind.RESTORED, minute(90), "")));
+        noteOnNewest(known -> known.provenBy(new Proof(
+                Proof.Kind.RESTORED,
+                minute(90),
+                "",
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty())));
         assertThat(expired(200, 90)).containsExactly(10L, 20L);
     }
 
     private void noteOnNewest(UnaryOperator<Provenance> change) {
         snapshots.set(
-                0, snapshots.getFirst().with(change.apply(snapshots.getFirst().provenance())));
+                0,
+                snapshots
+                        .getFirst()
+                        .withProvenance(change.apply(snapshots.getFirst().provenance())));
     }
 
     private void prune(long maxBytes, long minute) {
@@ -196,8 +206,8 @@ final class ChangeLogCatalogTest {
         var day = Duration.ofDays(1).toMinutes();
         var restored = new LogTimeline(6 * day, minute(6 * day), new ClusterId(8), LogTimeline.StartReason.BREAK);
         files.put(new ChangeLogFile(restored, 1001, 1010, minute(6 * day), minute(6 * day + 10)), 100L);
-        snapshots.addFirst(new Snapshot(minute(6 * day + 1), "restored", 1, "", 1001)
-                .with(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(8))));
+        snapshots.addFirst(Snapshot.of(minute(6 * day + 1), "restored", 1, "", 1001)
+                .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(8))));
 
         assertThat(expired(1000, 13 * day - 1)).isEmpty();
         assertThat(expired(300, 12 * day)).as("the size still counts").containsExactly(10L);
@@ -228,7 +238,13 @@ final class ChangeLogCatalogTest {
         log(LogTimeline.StartReason.FIRST, 0, 60, 0);
         snapshot(5, 0);
         snapshot(55, 0);
-        noteOnNewest(known -> known.with(new Proof(Proof.Kind.RESTORED, minute(55), "")));
+        noteOnNewest(known -> known.provenBy(new Proof(
+                Proof.Kind.RESTORED,
+                minute(55),
+                "",
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty())));
         misdate(30, error);
 
         assertThat(expired(1000, 60)).isEmpty();
@@ -265,7 +281,13 @@ final class ChangeLogCatalogTest {
         }
         snapshot(0, 0);
         snapshot(55, -MONTH);
-        noteOnNewest(known -> known.with(new Proof(Proof.Kind.RESTORED, minute(55), "")));
+        noteOnNewest(known -> known.provenBy(new Proof(
+                Proof.Kind.RESTORED,
+                minute(55),
+                "",
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty())));
         misdate(60, -MONTH);
 
         assertThat(expired(1000, 60 - MONTH)).isEmpty();

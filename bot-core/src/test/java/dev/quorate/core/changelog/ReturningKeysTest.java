@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /// Clients write the keys /k/1 to /k/100, and revision 101 deletes them.
 final class ReturningKeysTest {
     private final ReturningKeys keys =
-            new ReturningKeys(List.of(new Deletion(new ClusterId(1), 100, 101, 100, Instant.EPOCH)), 0);
+            new ReturningKeys(List.of(new Deletion(new ClusterId(1), 100, 101, 100, Instant.EPOCH, 0)), 0);
     private long revision;
 
     ReturningKeysTest() throws IOException {

@@ -58,7 +58,7 @@ class ArithmeticTest {
         var seats = seats(voters, healthy, step.equals("promote"));
         var change = change(step, voters);
         assertThat(seats.during(change)).as(row).hasToString(during);
-        assertThat(seats.after(change).quorum()).as(row).hasToString(after);
+        assertThat(seats.apply(change).quorum()).as(row).hasToString(after);
     }
 
     private static Change change(String step, int voters) {
@@ -80,9 +80,9 @@ class ArithmeticTest {
     @Test
     void add_then_start_then_promote_of_the_same_url_is_one_member_and_not_three() {
         var joined = seats(2, 2, false)
-                .after(new Change.AddLearner(Scene.peer(3)))
-                .after(new Change.Start(Scene.peer(3)))
-                .after(new Change.Promote(Scene.peer(3)));
+                .apply(new Change.AddLearner(Scene.peer(3)))
+                .apply(new Change.Start(Scene.peer(3)))
+                .apply(new Change.Promote(Scene.peer(3)));
         assertThat(joined.quorum()).hasToString("3/3/2");
         assertThat(joined.seats()).hasSize(3);
     }

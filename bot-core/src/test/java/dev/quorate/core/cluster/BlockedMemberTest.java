@@ -21,9 +21,9 @@ final class BlockedMemberTest {
         var vitals = new HashMap<Url, Vitals>();
         metrics.forEach((number, text) -> vitals.put(
                 Scene.client(number),
-                Vitals.NONE.sampled(List.of(Metrics.parse(Scene.AT, Metric.COMMITTED.word() + " 7\n" + text)
+                Vitals.NONE.withSamples(List.of(Metrics.parse(Scene.AT, Metric.COMMITTED.word() + " 7\n" + text)
                         .orElseThrow()))));
-        var seen = scene.state().with(new Examination(Map.of(), vitals, List.of()));
+        var seen = scene.state().withExam(Examination.NONE.withEndpoints(vitals));
         return BlockedMember.in(seen, scene.clear()).stream()
                 .map(BlockedMember::words)
                 .toList();

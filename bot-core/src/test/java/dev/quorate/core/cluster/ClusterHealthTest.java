@@ -12,17 +12,11 @@ class ClusterHealthTest {
     }
 
     private static EndpointView.Status of(EndpointView.Status was, ClusterId cluster, MemberId leader, long term) {
-        return new EndpointView.Status(
-                cluster,
-                was.memberId(),
-                was.version(),
-                leader,
-                term,
-                was.raftIndex(),
-                was.appliedIndex(),
-                was.dbBytes(),
-                was.dbInUseBytes(),
-                was.learner());
+        return was.withClusterId(cluster)
+                .withLeader(leader)
+                .withTerm(term)
+                .withRevision(0)
+                .withV2(V2Store.OFF);
     }
 
     @Test
@@ -90,7 +84,7 @@ class ClusterHealthTest {
     void two_cluster_ids_make_blind_even_without_a_list_from_the_stranger() {
         var health = Scene.of(3)
                 .status(3, was -> of(was, new ClusterId(0xbadL), was.leader(), was.term()))
-                .reading(3, new EndpointView.NotCurrent("no quorum behind it"))
+                .reading(3, EndpointView.NotCurrent.of("no quorum behind it"))
                 .state()
                 .health();
         assertThat(health)
@@ -123,7 +117,7 @@ class ClusterHealthTest {
         var health = Scene.of(3)
                 .silent(2)
                 .silent(3)
-                .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                .reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                 .state()
                 .health();
         assertThat(health)
@@ -137,7 +131,7 @@ class ClusterHealthTest {
     @Test
     void a_voter_that_cannot_read_from_the_quorum_is_down_although_it_answers() {
         var clear = Scene.of(3)
-                .reading(3, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                .reading(3, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                 .clear();
         assertThat(why(clear, 3)).isEqualTo("it cannot read from a quorum");
         assertThat(clear.quorum()).hasToString("3/2/2");
@@ -183,26 +177,14 @@ class ClusterHealthTest {
     @Test
     void a_member_that_takes_itself_for_another_role_is_down() {
         var clear = Scene.of(3)
-                .status(
-                        3,
-                        was -> new EndpointView.Status(
-                                was.clusterId(),
-                                was.memberId(),
-                                was.version(),
-                                was.leader(),
-                                was.term(),
-                                was.raftIndex(),
-                                was.appliedIndex(),
-                                was.dbBytes(),
-                                was.dbInUseBytes(),
-                                true))
+                .status(3, was -> was.withLearner(true).withRevision(0).withV2(V2Store.OFF))
                 .clear();
         assertThat(why(clear, 3)).isEqualTo("it disagrees with the cluster about whether it is a learner");
     }
 
     @Test
     void a_listed_member_that_no_endpoint_answers_as_is_down() {
-        var wanderer = new Member(
+        var wanderer = Member.of(
                 Scene.id(7),
                 "node7",
                 List.of(new Url("http", "10.9.9.9", 2380)),
@@ -215,7 +197,7 @@ class ClusterHealthTest {
 
     @Test
     void a_member_whose_endpoint_answers_as_another_one_is_down() {
-        var successor = new Member(Scene.id(7), "node3", List.of(Scene.peer(3)), List.of(Scene.client(3)), false);
+        var successor = Member.of(Scene.id(7), "node3", List.of(Scene.peer(3)), List.of(Scene.client(3)), false);
         assertThat(why(Scene.of(3).member(3, successor).clear(), 7))
                 .isEqualTo("none of the configured endpoints answers as this member");
     }
@@ -234,8 +216,8 @@ class ClusterHealthTest {
     @Test
     void a_picture_with_another_leader_or_without_a_member_is_otherwise_the_same() {
         var clear = Scene.of(3).clear();
-        assertThat(clear.ledBy(Scene.id(2)).leader()).isEqualTo(Scene.id(2));
-        assertThat(clear.ledBy(Scene.id(2)).ledBy(clear.leader())).isEqualTo(clear);
+        assertThat(clear.withLeader(Scene.id(2)).leader()).isEqualTo(Scene.id(2));
+        assertThat(clear.withLeader(Scene.id(2)).withLeader(clear.leader())).isEqualTo(clear);
         var less = clear.without(Scene.id(3));
         assertThat(less.members()).extracting(Member::id).containsExactly(Scene.id(1), Scene.id(2));
         assertThat(less.health()).containsOnlyKeys(Scene.id(1), Scene.id(2));
@@ -245,7 +227,7 @@ class ClusterHealthTest {
     /// A minority cannot elect a leader. If one member can read, a leader exists.
     @Test
     void most_of_the_endpoints_that_do_not_read_may_be_electing() {
-        var electing = new EndpointView.NotCurrent("no leader");
+        var electing = EndpointView.NotCurrent.of("no leader");
         var two = Scene.of(4).reading(1, electing).reading(2, electing).silent(4);
         assertThat(two.silent(3).state().mayBeElecting()).isFalse();
         assertThat(Scene.of(3)
@@ -264,7 +246,7 @@ class ClusterHealthTest {
     void a_later_view_of_a_host_takes_the_place_of_its_old_one() {
         var before = Scene.of(3).state();
         var later = Scene.of(3).host(2, SceneHost::fenced).state().hosts().get(1);
-        var after = before.with(later);
+        var after = before.replaceHost(later);
         assertThat(after.hosts())
                 .containsExactly(before.hosts().get(0), later, before.hosts().get(2));
         assertThat(after.fingerprint().differences(before.fingerprint()))

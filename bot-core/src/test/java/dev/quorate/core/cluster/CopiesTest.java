@@ -128,7 +128,9 @@ class CopiesTest {
         var seen = scene.state();
         var later = new Evidence(Scene.AT.plusSeconds(3), "ssh", Duration.ZERO);
         var copies = new Copies(
-                seen.with(new HostView.Reached(DOWN, later, seen.facts(DOWN).orElseThrow())), scene.clear());
+                seen.replaceHost(
+                        new HostView.Reached(DOWN, later, seen.facts(DOWN).orElseThrow())),
+                scene.clear());
 
         assertThat(copies.standing(DOWN)).isInstanceOf(Copies.Unread.class);
         assertThat(copies.unique()).isEmpty();
@@ -148,17 +150,26 @@ class CopiesTest {
                 .state();
         var host = Scene.address(1);
         var later = new Evidence(Scene.AT.plusSeconds(2), "ssh", Duration.ZERO);
-        var seen = look.with(new HostView.Reached(host, later, look.facts(host).orElseThrow()));
+        var seen = look.replaceHost(
+                new HostView.Reached(host, later, look.facts(host).orElseThrow()));
         var health = (ClusterHealth.Clear) seen.health();
         var ids = Set.of(Scene.CLUSTER, restored);
 
-        assertThat(new Copies(seen.with(new Lineage(List.of(Scene.CLUSTER, restored), ids, 0, Set.of())), health)
+        assertThat(new Copies(
+                                seen.withLineage(Lineage.UNKNOWN
+                                        .withHad(List.of(Scene.CLUSTER, restored))
+                                        .withOwn(ids)),
+                                health)
                         .unique())
                 .containsExactly(host);
-        assertThat(new Copies(seen.with(new Lineage(List.of(restored, Scene.CLUSTER), ids, 0, Set.of())), health)
+        assertThat(new Copies(
+                                seen.withLineage(Lineage.UNKNOWN
+                                        .withHad(List.of(restored, Scene.CLUSTER))
+                                        .withOwn(ids)),
+                                health)
                         .unique())
                 .isEmpty();
-        assertThat(new Copies(seen.with(Lineage.of(Scene.CLUSTER)), health).unique())
+        assertThat(new Copies(seen.withLineage(Lineage.of(Scene.CLUSTER)), health).unique())
                 .isEmpty();
     }
 }

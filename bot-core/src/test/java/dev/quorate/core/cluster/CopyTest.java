@@ -10,18 +10,16 @@ import org.junit.jupiter.api.Test;
 
 class CopyTest {
     private static final ClusterId RESTORED = new ClusterId(0x7de2L);
-    private static final Lineage RESTORED_ONCE = new Lineage(
-            List.of(Scene.CLUSTER, RESTORED),
-            Set.of(Scene.CLUSTER, RESTORED),
-            0,
-            Set.of(),
-            Map.of("quorate-20261122T021140Z", Scene.CLUSTER));
+    private static final Lineage RESTORED_ONCE = Lineage.UNKNOWN
+            .withHad(List.of(Scene.CLUSTER, RESTORED))
+            .withOwn(Set.of(Scene.CLUSTER, RESTORED))
+            .withSetAside(Map.of("quorate-20261122T021140Z", Scene.CLUSTER));
 
     private static Copy stopped(long term, long index, long revision, long applied) {
         var end = new LogEnd(term, index, index, term, false);
         return stored(
-                new HostView.DataDirectory("/var/lib/etcd", true, "700", "etcd", List.of("member"), Optional.empty())
-                        .with(Optional.of(end), Optional.of(new DatabaseEnd(revision, applied))));
+                HostView.DataDirectory.of("/var/lib/etcd", true, "700", "etcd", List.of("member"), Optional.empty())
+                        .withLogAndDatabase(Optional.of(end), Optional.of(DatabaseEnd.of(revision, applied))));
     }
 
     private static Copy stored(HostView.DataDirectory data) {
@@ -45,7 +43,8 @@ class CopyTest {
                         0,
                         0,
                         false,
-                        revision),
+                        revision,
+                        V2Store.OFF),
                 Lineage.UNKNOWN);
     }
 
@@ -83,8 +82,8 @@ class CopyTest {
     /// The member runs but does not answer, so only its database was read.
     @Test
     void a_silent_member_has_at_least_what_is_in_its_database() {
-        var data = new HostView.DataDirectory("/d", true, "700", "etcd", List.of("member"), Optional.empty())
-                .with(Optional.empty(), Optional.of(new DatabaseEnd(201, 209)));
+        var data = HostView.DataDirectory.of("/d", true, "700", "etcd", List.of("member"), Optional.empty())
+                .withLogAndDatabase(Optional.empty(), Optional.of(DatabaseEnd.of(201, 209)));
         var silent = stored(data);
         assertThat(silent.isAheadOf(running(1, 7))).isTrue();
         assertThat(running(1, 7).isAheadOf(silent)).isFalse();
@@ -95,8 +94,8 @@ class CopyTest {
     @Test
     void without_revisions_the_log_decides() {
         var end = new LogEnd(3, 50, 50, 3, false);
-        var data = new HostView.DataDirectory("/d", true, "700", "etcd", List.of("member"), Optional.empty());
-        var unknown = stored(data.with(Optional.of(end)));
+        var data = HostView.DataDirectory.of("/d", true, "700", "etcd", List.of("member"), Optional.empty());
+        var unknown = stored(data.withLogAndDatabase(Optional.of(end), Optional.empty()));
         assertThat(unknown.isAheadOf(running(0, 40))).isTrue();
         assertThat(unknown.words()).isEqualTo("Raft index 50");
         assertThat(Copy.of(data, Lineage.UNKNOWN)).isEmpty();
@@ -104,8 +103,8 @@ class CopyTest {
 
     @Test
     void a_database_with_a_lower_revision_is_not_ahead_by_its_index() {
-        var data = new HostView.DataDirectory("/d", true, "700", "etcd", List.of("member"), Optional.empty())
-                .with(Optional.empty(), Optional.of(new DatabaseEnd(1, 5000)));
+        var data = HostView.DataDirectory.of("/d", true, "700", "etcd", List.of("member"), Optional.empty())
+                .withLogAndDatabase(Optional.empty(), Optional.of(DatabaseEnd.of(1, 5000)));
         assertThat(stored(data).isAheadOf(stopped(2, 299, 290, 299))).isFalse();
     }
 
@@ -130,9 +129,10 @@ class CopyTest {
 
     @Test
     void what_a_restore_has_set_aside_or_left_behind_is_not_offered_again() {
-        var given = new AsideCopy(Scene.address(1), "/var/lib/etcd/member.quorate-20261122T021140Z", 900);
-        var unknown = new AsideCopy(Scene.address(2), "/var/lib/etcd/member.old", 800);
-        var before = new Snapshot(Scene.AT, "/s/before.db", 1, "", 700).with(Provenance.OF_A_PLAN.from(Scene.CLUSTER));
+        var given = AsideCopy.of(Scene.address(1), "/var/lib/etcd/member.quorate-20261122T021140Z", 900);
+        var unknown = AsideCopy.of(Scene.address(2), "/var/lib/etcd/member.old", 800);
+        var before = Snapshot.of(Scene.AT, "/s/before.db", 1, "", 700)
+                .withProvenance(Provenance.OF_A_PLAN.from(Scene.CLUSTER));
         var copies =
                 List.of(Copy.of(given, RESTORED_ONCE), Copy.of(before, RESTORED_ONCE), Copy.of(unknown, RESTORED_ONCE));
 

@@ -16,7 +16,7 @@ class DataComparisonTest {
     @Test
     void equal_hashes_prove_equal_data() {
         var same = compared(Scene.of(3), hashes(RIGHT, RIGHT, RIGHT));
-        assertThat(same).isEqualTo(new DataComparison.Equal(3, 41, Optional.empty()));
+        assertThat(same).isEqualTo(new DataComparison.Equal(3, 41, Optional.empty(), false));
         assertThat(((DataComparison.Equal) same).words()).isEqualTo("3 members hold the same data at revision 41");
     }
 
@@ -108,7 +108,8 @@ class DataComparisonTest {
                                 0,
                                 0,
                                 false,
-                                30));
+                                30,
+                                V2Store.OFF));
         assertThat(compared(late, Map.of())).isInstanceOf(DataComparison.Equal.class);
         assertThat(compared(late, hashes(RIGHT, new DataHash.Behind(), RIGHT)))
                 .isEqualTo(new DataComparison.Open("10.0.1.2 has not applied everything yet"));
@@ -133,7 +134,7 @@ class DataComparisonTest {
     }
 
     private static DataComparison compared(Scene scene, Map<MemberId, DataHash> hashes) {
-        var seen = scene.state().with(hashes);
+        var seen = scene.state().withHashes(hashes);
         return DataComparison.of(seen, (ClusterHealth.Clear) seen.health());
     }
 

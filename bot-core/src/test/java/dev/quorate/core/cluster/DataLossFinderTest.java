@@ -49,7 +49,7 @@ final class DataLossFinderTest {
     }
 
     private static Snapshot snapshot(long revision, Instant at) {
-        return new Snapshot(at, "s" + revision, 1, "", revision)
-                .with(Provenance.by(Provenance.Maker.SCHEDULE).from(CLUSTER));
+        return Snapshot.of(at, "s" + revision, 1, "", revision)
+                .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE).from(CLUSTER));
     }
 }

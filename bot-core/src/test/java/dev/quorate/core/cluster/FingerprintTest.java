@@ -28,23 +28,16 @@ class FingerprintTest {
                 bend("the term", "", scene -> scene.term(8)),
                 bend("revision and indexes", "", scene -> scene.revision(4_100)),
                 bend("a member's name", "", scene -> scene.with(3, "renamed", false)),
-                bend("the snapshot", "", scene -> scene.snapshot(new Snapshot(Scene.AT, "a.db", 1, "00", 1))),
+                bend("the snapshot", "", scene -> scene.snapshot(Snapshot.of(Scene.AT, "a.db", 1, "00", 1))),
                 bend(
                         "size of the database",
                         "",
                         scene -> scene.status(
                                 3,
-                                was -> new EndpointView.Status(
-                                        was.clusterId(),
-                                        was.memberId(),
-                                        was.version(),
-                                        was.leader(),
-                                        was.term(),
-                                        was.raftIndex(),
-                                        was.appliedIndex(),
-                                        99_999,
-                                        99_999,
-                                        was.learner()))),
+                                was -> was.withDbBytes(99_999)
+                                        .withDbInUseBytes(99_999)
+                                        .withRevision(0)
+                                        .withV2(V2Store.OFF))),
                 onHost("free space", "", host -> host.freeBytes = 1),
                 onHost("the clock's skew", "", host -> host.skew = Duration.ofHours(1)),
                 onHost("how often the unit was restarted", "", host -> host.restarts = 99),
@@ -75,7 +68,7 @@ class FingerprintTest {
                         "member/" + three,
                         scene -> scene.member(
                                 3,
-                                new Member(
+                                Member.of(
                                         three,
                                         "node3",
                                         List.of(Scene.peer(3), Scene.peer(33)),
@@ -118,7 +111,7 @@ class FingerprintTest {
                 onHost(
                         "a foreign manager",
                         "unit/10.0.1.3",
-                        host -> host.owner = Optional.of(new HostView.Foreign("kubelet"))),
+                        host -> host.owner = Optional.of(new HostView.Foreign("kubelet", Optional.empty()))),
                 onHost("nobody", "unit/10.0.1.3", host -> host.owner = Optional.of(new HostView.Nobody("nothing"))),
                 onHost("a mask", "run/10.0.1.3", host -> host.loadState = "masked"),
                 onHost("a stopped unit", "run/10.0.1.3", host -> host.activeState = "inactive"),

@@ -40,7 +40,7 @@ class GuardPropertyTest {
 
     private static List<Member> members(boolean learner, String name) {
         return IntStream.range(0, World.NUMBERS)
-                .mapToObj(number -> new Member(Scene.id(number), name, List.of(Scene.peer(number)), List.of(), learner))
+                .mapToObj(number -> Member.of(Scene.id(number), name, List.of(Scene.peer(number)), List.of(), learner))
                 .toList();
     }
 
@@ -202,7 +202,8 @@ class GuardPropertyTest {
                 world.alarms().stream()
                         .map(kind -> new Alarm(MemberId.NOBODY, kind))
                         .toList(),
-                health);
+                health,
+                Set.of());
     }
 
     private static ClusterHealth.Health health(World world, int number) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class GuardTest {
         for (var number = 1; number <= voters; number++) {
             var id = Scene.id(number);
             members.add(
-                    new Member(id, "node" + number, List.of(Scene.peer(number)), List.of(Scene.client(number)), false));
+                    Member.of(id, "node" + number, List.of(Scene.peer(number)), List.of(Scene.client(number)), false));
             health.put(
                     id,
                     number <= healthy
@@ -36,7 +37,7 @@ class GuardTest {
                                     50)
                             : new ClusterHealth.Down("connection refused"));
         }
-        return new ClusterHealth.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), health);
+        return new ClusterHealth.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), health, Set.of());
     }
 
     private static String verdict(Change change, ClusterHealth.Clear now) {
@@ -48,8 +49,9 @@ class GuardTest {
     void a_leftover_entry_is_not_removed_where_that_would_crash_etcd(String version, int host, String expected) {
         var four = health(4, 3, version);
         var members = new ArrayList<>(four.members().subList(0, 3));
-        members.add(new Member(Scene.id(4), "old", List.of(Scene.peer(host)), List.of(Scene.client(host)), false));
-        var now = new ClusterHealth.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), four.health());
+        members.add(Member.of(Scene.id(4), "old", List.of(Scene.peer(host)), List.of(Scene.client(host)), false));
+        var now =
+                new ClusterHealth.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), four.health(), Set.of());
 
         assertThat(verdict(new Change.RemoveMember(Scene.id(4)), now)).isEqualTo(expected);
     }
@@ -125,8 +127,7 @@ class GuardTest {
     @Test
     void nothing_changes_while_nobody_leads() {
         var all = health(3, 3, "3.4.23");
-        var now = new ClusterHealth.Clear(
-                all.id(), all.members(), MemberId.NOBODY, all.term(), all.revision(), all.alarms(), all.health());
+        var now = all.withLeader(MemberId.NOBODY).withAgreeing(Set.of());
         assertThat(verdict(new Change.AddLearner(NEW), now)).isEqualTo("NO_QUORUM");
     }
 
@@ -148,7 +149,7 @@ class GuardTest {
         var scene = Scene.of(3).alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT);
         var right = new DataHash.Hashed(41, 0, 1);
         var wrong = new DataHash.Hashed(41, 0, 2);
-        var seen = scene.state().with(Map.of(Scene.id(1), right, Scene.id(2), right, Scene.id(3), wrong));
+        var seen = scene.state().withHashes(Map.of(Scene.id(1), right, Scene.id(2), right, Scene.id(3), wrong));
         var now = (ClusterHealth.Clear) seen.health();
         assertThat(verdict(new Change.RemoveMember(Scene.id(3)), now)).isEqualTo("ok");
         assertThat(verdict(new Change.RemoveMember(Scene.id(2)), now)).isEqualTo("ALARM");

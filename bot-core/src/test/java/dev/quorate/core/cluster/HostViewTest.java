@@ -148,9 +148,9 @@ class HostViewTest {
     void what_a_later_visit_tells_of_the_data_changes_nothing_else() {
         var before = host(host -> {}).seen().orElseThrow();
         var other = data(host -> host.entries.clear());
-        var after = before.with(other);
+        var after = before.withDataDirectory(other);
         assertThat(after.data()).contains(other);
-        assertThat(after.with(before.data().orElseThrow())).isEqualTo(before);
+        assertThat(after.withDataDirectory(before.data().orElseThrow())).isEqualTo(before);
     }
 
     private static HostView.DataDirectory data(Consumer<SceneHost> bend) {
@@ -159,7 +159,7 @@ class HostViewTest {
 
     @Test
     void a_state_tells_what_was_seen_of_a_host_by_its_address_and_nothing_of_a_stranger() {
-        var snapshot = new Snapshot(Scene.AT, "prod-1.db", 20, "5e".repeat(32), 41);
+        var snapshot = Snapshot.of(Scene.AT, "prod-1.db", 20, "5e".repeat(32), 41);
         var state = Scene.of(2).snapshot(snapshot).state();
         var second = Scene.address(2);
         assertThat(state.host(second)).map(HostView::address).contains(second);
@@ -171,7 +171,7 @@ class HostViewTest {
 
     @Test
     void a_host_without_a_unit_has_no_settings() {
-        var foreign = host(host -> host.owner = Optional.of(new HostView.Foreign("kubelet")));
+        var foreign = host(host -> host.owner = Optional.of(new HostView.Foreign("kubelet", Optional.empty())));
         assertThat(foreign.unit()).isEmpty();
         assertThat(foreign.seen()).isPresent();
         assertThat(host(host -> {}).unit().orElseThrow().environment())

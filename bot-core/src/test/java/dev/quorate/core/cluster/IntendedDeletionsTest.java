@@ -21,13 +21,10 @@ class IntendedDeletionsTest {
     private static final List<ApprovedDeletion> REVERT = List.of(
             new PlannedDeletion(Scene.CLUSTER, 801, 300, 100, 802),
             new PlannedDeletion(Scene.CLUSTER, 802, 300, 400, 802));
-    private static final Lineage LINEAGE = new Lineage(
-            List.of(Scene.CLUSTER, RESTORED),
-            Set.of(Scene.CLUSTER, RESTORED),
-            0,
-            Set.of(),
-            Map.of(),
-            new RecordedSnapshotUses(
+    private static final Lineage LINEAGE = Lineage.UNKNOWN
+            .withHad(List.of(Scene.CLUSTER, RESTORED))
+            .withOwn(Set.of(Scene.CLUSTER, RESTORED))
+            .withSnapshots(new RecordedSnapshotUses(
                     Map.of(), Optional.empty(), List.of(), Optional.empty(), REVERT, List.of(), 0, Map.of()));
 
     private final IntendedDeletions intended = new IntendedDeletions(LINEAGE);
@@ -35,21 +32,21 @@ class IntendedDeletionsTest {
     @ParameterizedTest
     @CsvSource({"99, 45, 45", "399, 345, 45", "800, 645, 45", "801, 345, 45", "802, 45, 45"})
     void a_count_loses_only_the_keys_that_it_had_and_the_run_deleted_later(long revision, long keys, long left) {
-        assertThat(intended.subtractFrom(new KeyCount(revision, keys), Optional.of(Scene.CLUSTER))
+        assertThat(intended.subtractFrom(KeyCount.of(revision, keys), Optional.of(Scene.CLUSTER))
                         .keys())
                 .isEqualTo(left);
     }
 
     @Test
     void a_restore_that_repeats_the_revisions_has_other_keys() {
-        assertThat(intended.subtractFrom(new KeyCount(800, 645), Optional.of(RESTORED))
+        assertThat(intended.subtractFrom(KeyCount.of(800, 645), Optional.of(RESTORED))
                         .keys())
                 .isEqualTo(645);
     }
 
     @Test
     void the_revert_alone_is_no_loss() {
-        assertThat(findSuspect(intended, fall(800, 645, 801, 345), new KeyCount(830, 73), Optional.empty()))
+        assertThat(findSuspect(intended, fall(800, 645, 801, 345), KeyCount.of(830, 73), Optional.empty()))
                 .isEmpty();
     }
 
@@ -57,7 +54,7 @@ class IntendedDeletionsTest {
     void a_queue_that_drains_after_the_revert_is_no_deletion_in_bulk() {
         var revert = fall(790, 1000, 801, 700);
 
-        assertThat(findSuspect(intended, revert, new KeyCount(1200, 8), Optional.of(revert)))
+        assertThat(findSuspect(intended, revert, KeyCount.of(1200, 8), Optional.of(revert)))
                 .map(KeyFall::isInBulk)
                 .contains(false);
     }
@@ -65,18 +62,16 @@ class IntendedDeletionsTest {
     @Test
     void a_cluster_has_the_history_of_two_restores_up_to_the_restored_revision() {
         var third = new ClusterId(10);
-        var source = new Snapshot(Scene.AT, "/source.db", 1, "sum", 900).with(Provenance.OF_A_PLAN.from(RESTORED));
+        var source =
+                Snapshot.of(Scene.AT, "/source.db", 1, "sum", 900).withProvenance(Provenance.OF_A_PLAN.from(RESTORED));
         var ids = List.of(Scene.CLUSTER, RESTORED, third);
         var seen = Scene.of(1)
                 .snapshot(source)
                 .state()
-                .with(new Lineage(
-                        ids,
-                        Set.copyOf(ids),
-                        0,
-                        Set.of(),
-                        Map.of(),
-                        new RecordedSnapshotUses(
+                .withLineage(Lineage.UNKNOWN
+                        .withHad(ids)
+                        .withOwn(Set.copyOf(ids))
+                        .withSnapshots(new RecordedSnapshotUses(
                                 Map.of(),
                                 Optional.of("source.db"),
                                 List.of(),
@@ -91,9 +86,9 @@ class IntendedDeletionsTest {
     }
 
     private static ClusterState observe(KeyHistory history) {
-        var contents = new Contents(Optional.empty(), Optional.empty(), Optional.of(history));
+        var contents = Contents.UNKNOWN.withKeys(Optional.of(history));
         return Scene.of(1)
-                .exam(new Examination(Map.of(), Map.of(Scene.client(1), Vitals.NONE.holding(contents)), List.of()))
+                .exam(Examination.NONE.withEndpoints(Map.of(Scene.client(1), Vitals.NONE.withContents(contents))))
                 .state();
     }
 
@@ -104,9 +99,9 @@ class IntendedDeletionsTest {
             return revision < 99 ? 2000 : 5 + imported;
         };
         var history =
-                KeyHistory.read(new KeyCount(802, 5), 0, revision -> OptionalLong.of(keysAt.applyAsLong(revision)));
+                KeyHistory.read(KeyCount.of(802, 5), 0, revision -> OptionalLong.of(keysAt.applyAsLong(revision)));
 
-        assertThat(KeyLoss.in(observe(history).with(LINEAGE)))
+        assertThat(KeyLoss.in(observe(history).withLineage(LINEAGE)))
                 .map(KeyLoss::fall)
                 .contains(fall(98, 2000, 99, 5));
     }
@@ -127,7 +122,7 @@ class IntendedDeletionsTest {
         var purge = fall(900, 1000, 901, 100);
         var accident = fall(950, 110, 951, 3);
 
-        assertThat(findSuspect(accepted, purge, new KeyCount(920, 100), Optional.of(purge)))
+        assertThat(findSuspect(accepted, purge, KeyCount.of(920, 100), Optional.of(purge)))
                 .isEmpty();
         assertThat(findSuspect(accepted, purge, accident.after(), Optional.of(accident)))
                 .contains(accident);
@@ -147,7 +142,8 @@ class IntendedDeletionsTest {
     private static IntendedDeletions accept(AcceptedDeletion deletion) {
         var uses = new RecordedSnapshotUses(
                 Map.of(), Optional.empty(), List.of(), Optional.empty(), List.of(deletion), List.of(), 0, Map.of());
-        return new IntendedDeletions(new Lineage(LINEAGE.had(), LINEAGE.own(), 0, Set.of(), Map.of(), uses));
+        return new IntendedDeletions(
+                Lineage.UNKNOWN.withHad(LINEAGE.had()).withOwn(LINEAGE.own()).withSnapshots(uses));
     }
 
     private static Optional<KeyFall> findSuspect(
@@ -157,6 +153,6 @@ class IntendedDeletionsTest {
     }
 
     private static KeyFall fall(long from, long had, long to, long has) {
-        return new KeyFall(new KeyCount(from, had), new KeyCount(to, has), true);
+        return KeyFall.of(KeyCount.of(from, had), KeyCount.of(to, has), true);
     }
 }

@@ -13,7 +13,7 @@ class KeyHistoryTest {
     private int counts;
 
     private KeyHistory read(long revision, long compacted, LongUnaryOperator keys) {
-        return KeyHistory.read(new KeyCount(revision, keys.applyAsLong(revision)), compacted, at -> {
+        return KeyHistory.read(KeyCount.of(revision, keys.applyAsLong(revision)), compacted, at -> {
             counts++;
             assertThat(at).isBetween(Math.max(1, compacted), revision);
             return OptionalLong.of(keys.applyAsLong(at));
@@ -34,7 +34,7 @@ class KeyHistoryTest {
     void a_deletion_in_several_requests_is_traced_back_to_the_first() {
         var history = read(2000, 0, at -> at <= 900 ? 3000 : at <= 903 ? 2800 : at <= 908 ? 1900 : at == 909 ? 400 : 0);
 
-        assertThat(history.fall().orElseThrow().before()).isEqualTo(new KeyCount(900, 3000));
+        assertThat(history.fall().orElseThrow().before()).isEqualTo(KeyCount.of(900, 3000));
     }
 
     @Test
@@ -84,7 +84,7 @@ class KeyHistoryTest {
     @Test
     void a_compaction_that_the_metrics_did_not_tell_ends_the_search() {
         var history =
-                KeyHistory.read(new KeyCount(9000, 0), 0, at -> at < 8990 ? OptionalLong.empty() : OptionalLong.of(0));
+                KeyHistory.read(KeyCount.of(9000, 0), 0, at -> at < 8990 ? OptionalLong.empty() : OptionalLong.of(0));
 
         assertThat(history.fall()).isEmpty();
         assertThat(history.compacted()).isBetween(8900L, 8990L);

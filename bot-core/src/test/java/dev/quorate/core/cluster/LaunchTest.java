@@ -13,8 +13,9 @@ final class LaunchTest {
     @Test
     void a_unit_with_the_certificates_of_kubeadm_is_no_pod() {
         assertThat(Launch.of(List.of("etcd", "--data-dir=/data/etcd/", KEY)))
-                .contains(new Launch(Launch.Kind.KUBEADM, Optional.of("/data/etcd")));
-        assertThat(Launch.of(List.of("/usr/bin/etcd", KEY))).contains(new Launch(Launch.Kind.UNIT, Optional.empty()));
+                .contains(new Launch(Launch.Kind.KUBEADM, Optional.of("/data/etcd"), false));
+        assertThat(Launch.of(List.of("/usr/bin/etcd", KEY)))
+                .contains(new Launch(Launch.Kind.UNIT, Optional.empty(), false));
     }
 
     @Test
@@ -31,12 +32,12 @@ final class LaunchTest {
 
     @Test
     void members_share_only_what_they_agree_on() {
-        var unit = new Launch(Launch.Kind.UNIT, Optional.of("/a"));
+        var unit = new Launch(Launch.Kind.UNIT, Optional.of("/a"), false);
 
         assertThat(shared(unit, unit)).contains(unit);
-        assertThat(shared(unit, new Launch(Launch.Kind.UNIT, Optional.of("/b"))))
-                .contains(new Launch(Launch.Kind.UNIT, Optional.empty()));
-        assertThat(shared(unit, new Launch(Launch.Kind.KUBEADM, Optional.of("/a"))))
+        assertThat(shared(unit, new Launch(Launch.Kind.UNIT, Optional.of("/b"), false)))
+                .contains(new Launch(Launch.Kind.UNIT, Optional.empty(), false));
+        assertThat(shared(unit, new Launch(Launch.Kind.KUBEADM, Optional.of("/a"), false)))
                 .isEmpty();
     }
 
@@ -44,6 +45,6 @@ final class LaunchTest {
         var read = Map.of(
                 Scene.client(1), Vitals.NONE.withLaunch(Optional.of(one)),
                 Scene.client(2), Vitals.NONE.withLaunch(Optional.of(two)));
-        return Launch.sharedIn(Scene.of(3).state().with(Examination.NONE.withEndpoints(read)));
+        return Launch.sharedIn(Scene.of(3).state().withExam(Examination.NONE.withEndpoints(read)));
     }
 }

@@ -95,6 +95,6 @@ final class LogLineTest {
     }
 
     private static LogLine line(String text) {
-        return new LogLine(Instant.EPOCH, text);
+        return LogLine.ofEtcd(Instant.EPOCH, text);
     }
 }

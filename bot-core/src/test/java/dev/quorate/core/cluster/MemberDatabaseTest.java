@@ -20,10 +20,11 @@ final class MemberDatabaseTest {
                     Metric.DEFRAG_SECONDS.word() + " " + seconds);
             vitals.put(
                     Scene.client(number),
-                    Vitals.NONE.sampled(List.of(Metrics.parse(Scene.AT, text).orElseThrow())));
+                    Vitals.NONE.withSamples(
+                            List.of(Metrics.parse(Scene.AT, text).orElseThrow())));
         });
         var scene = Scene.of(3);
-        var seen = scene.state().with(new Examination(Map.of(), vitals, List.of()));
+        var seen = scene.state().withExam(Examination.NONE.withEndpoints(vitals));
         return MemberDatabase.of(seen, scene.clear().member(Scene.id(2)).orElseThrow())
                 .orElseThrow()
                 .pauseFor(1L << 30);

@@ -183,9 +183,10 @@ class NounsTest {
     @Test
     void files_are_named_without_their_folders() {
         var sum = "5e".repeat(32);
-        assertThat(new Snapshot(Instant.EPOCH, "snapshots/prod-1.db", 20, sum, 41).fileName())
+        assertThat(Snapshot.of(Instant.EPOCH, "snapshots/prod-1.db", 20, sum, 41)
+                        .fileName())
                 .isEqualTo("prod-1.db");
-        assertThat(new Snapshot(Instant.EPOCH, "prod-1.db", 20, sum, 41).fileName())
+        assertThat(Snapshot.of(Instant.EPOCH, "prod-1.db", 20, sum, 41).fileName())
                 .isEqualTo("prod-1.db");
         assertThat(new HostView.DropIn("/etc/systemd/system/etcd2.service.d/20-cluster.conf", sum).fileName())
                 .isEqualTo("20-cluster.conf");
@@ -270,12 +271,12 @@ class NounsTest {
 
     @Test
     void a_member_is_where_its_peers_or_its_clients_find_it() {
-        var member = new Member(Scene.id(1), "node1", List.of(Scene.peer(1)), List.of(Scene.client(2)), false);
+        var member = Member.of(Scene.id(1), "node1", List.of(Scene.peer(1)), List.of(Scene.client(2)), false);
         assertThat(member.isAt(Scene.address(1))).isTrue();
         assertThat(member.isAt(Scene.address(2))).isTrue();
         assertThat(member.isAt(Scene.address(3))).isFalse();
         assertThat(member.where()).isEqualTo("10.0.1.1");
-        assertThat(new Member(Scene.id(1), "node1", List.of(), List.of(), false).where())
+        assertThat(Member.of(Scene.id(1), "node1", List.of(), List.of(), false).where())
                 .isEqualTo(Scene.id(1).hex());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +44,7 @@ class OldestChangesTest {
     private static OldestChanges parse(String words, boolean isCompacted) {
         var changes = Arrays.stream(words.split(" ", -1)).map(word -> {
             var revision = Long.parseLong(word.substring(1));
-            return new StoredChange(word.substring(0, 1), revision, revision);
+            return new StoredChange(word.substring(0, 1), revision, revision, new TreeMap<>());
         });
         return new OldestChanges(changes.toList(), isCompacted);
     }

@@ -60,6 +60,7 @@ class QuotaSettingTest {
                 1,
                 "enabled",
                 file,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -94,7 +94,7 @@ public final class Scene {
     }
 
     public Scene silent(int number, EndpointView.Silence kind, String why) {
-        return endpoint(number, view -> new EndpointView.Silent(view.endpoint(), view.evidence(), kind, why));
+        return endpoint(number, view -> EndpointView.Silent.of(view.endpoint(), view.evidence(), kind, why));
     }
 
     public Scene endpoint(int number, UnaryOperator<EndpointView> bend) {
@@ -126,7 +126,7 @@ public final class Scene {
                         ? new EndpointView.Answered(
                                 url,
                                 evidence,
-                                was.at(own),
+                                was.withRevision(own),
                                 reading instanceof EndpointView.Current(_, var listed, var raised)
                                         ? new EndpointView.Current(own, listed, raised)
                                         : reading)
@@ -187,7 +187,7 @@ public final class Scene {
 
     /// The first member has shown this command line.
     public Scene launched(Launch.Kind kind) {
-        var vitals = Vitals.NONE.withLaunch(Optional.of(new Launch(kind, Optional.empty())));
+        var vitals = Vitals.NONE.withLaunch(Optional.of(new Launch(kind, Optional.empty(), false)));
         exam = exam.withEndpoints(Map.of(client(1), vitals));
         return this;
     }
@@ -196,15 +196,15 @@ public final class Scene {
         var numbers = new TreeSet<>(members.keySet());
         numbers.addAll(bent.keySet());
         numbers.removeAll(unconfigured);
-        return new ClusterState(
+        return ClusterState.of(
                         NAME,
                         AT,
                         numbers.stream().map(this::view).toList(),
                         hosts.values().stream().map(SceneHost::view).toList(),
                         snapshots)
-                .with(exam)
-                .with(lineage)
-                .with(SnapshotScheduleState.UNKNOWN.with(changeLog));
+                .withExam(exam)
+                .withLineage(lineage)
+                .withSchedule(SnapshotScheduleState.UNKNOWN.withChangeLog(changeLog));
     }
 
     /// A minute ago the bot found that the cluster had fallen from this revision to 25.
@@ -212,7 +212,7 @@ public final class Scene {
         var lost = new Sighting(CLUSTER, had, had + 10, AT.minusSeconds(120));
         var found = new Sighting(CLUSTER, 25, 30, AT.minusSeconds(60));
         var fork = new HistoryBreak.Fork(0, 26, lost.at());
-        lineage = lineage.with(new Continuity.Broken(new HistoryBreak(
+        lineage = lineage.withContinuity(new Continuity.Broken(new HistoryBreak(
                 lost,
                 found,
                 found.at(),
@@ -230,19 +230,13 @@ public final class Scene {
     public Scene ignoresLeader(int number, long applied, long ownRevision) {
         return status(
                         number,
-                        was -> new EndpointView.Status(
-                                was.clusterId(),
-                                was.memberId(),
-                                was.version(),
-                                was.leader(),
-                                6,
-                                30,
-                                applied,
-                                was.dbBytes(),
-                                was.dbInUseBytes(),
-                                false,
-                                ownRevision))
-                .reading(number, new EndpointView.NotCurrent("its read timed out"));
+                        was -> was.withTerm(6)
+                                .withRaftIndex(30)
+                                .withAppliedIndex(applied)
+                                .withLearner(false)
+                                .withRevision(ownRevision)
+                                .withV2(V2Store.OFF))
+                .reading(number, EndpointView.NotCurrent.of("its read timed out"));
     }
 
     public Scene changeLog(ChangeLogState known) {
@@ -274,13 +268,14 @@ public final class Scene {
                 20_480,
                 16_384,
                 learner,
-                revision);
+                revision,
+                V2Store.OFF);
         EndpointView view = new EndpointView.Answered(
                 spoken(client(number)),
                 evidence,
                 status,
                 learner
-                        ? new EndpointView.NotCurrent("it is a learner")
+                        ? EndpointView.NotCurrent.of("it is a learner")
                         : new EndpointView.Current(
                                 revision,
                                 members.values().stream().map(this::spoken).toList(),
@@ -293,16 +288,12 @@ public final class Scene {
     }
 
     private Member spoken(Member member) {
-        return new Member(
-                member.id(),
-                member.name(),
-                member.peerUrls().stream().map(this::spoken).toList(),
-                member.clientUrls().stream().map(this::spoken).toList(),
-                member.learner());
+        return member.withPeerUrls(member.peerUrls().stream().map(this::spoken).toList())
+                .withClientUrls(member.clientUrls().stream().map(this::spoken).toList());
     }
 
     private static Member member(int number, String name, boolean learner) {
-        return new Member(
+        return Member.of(
                 id(number), name, List.of(peer(number)), name.isEmpty() ? List.of() : List.of(client(number)), learner);
     }
 

@@ -118,19 +118,22 @@ public final class SceneHost {
                 installed,
                 tools,
                 symptoms,
-                toolVersions);
+                toolVersions,
+                DependentUnits.NONE);
     }
 
     private HostView.DataDirectory data() {
-        var data = new HostView.DataDirectory(dataPath, true, dataMode, dataOwner.orElse(user), entries, wal).at(times);
-        return damaged ? data.damaged(database) : data.with(end, database);
+        var data = HostView.DataDirectory.of(dataPath, true, dataMode, dataOwner.orElse(user), entries, wal)
+                .withTimes(times);
+        return damaged ? data.damaged(database) : data.withLogAndDatabase(end, database);
     }
 
     /// Marks the data as read, with this revision and committed index, written before the look.
     public void holds(long revision, long index, Shared shared) {
         end = Optional.of(new LogEnd(2, index, index, 2, false));
-        database = Optional.of(
-                new DatabaseEnd(revision, index, Optional.of(new StoredChange("6b6579", revision, revision)), shared));
+        database = Optional.of(DatabaseEnd.of(revision, index)
+                .withNewest(Optional.of(new StoredChange("6b6579", revision, revision, new TreeMap<>())))
+                .withShared(shared));
         times = Optional.of(new DataTimes(
                 Scene.AT.minus(Duration.ofMinutes(39)), Optional.of(Scene.AT.minus(Duration.ofDays(40)))));
     }

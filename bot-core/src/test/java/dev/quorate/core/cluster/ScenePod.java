@@ -35,7 +35,10 @@ public final class ScenePod {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
-                        Optional.empty())
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        PodStorage.UNKNOWN_PLACE)
                 .withStorage(PodStorage.CLAIM);
         var isReady = state instanceof PodFacts.Running;
         var status = new PodFacts.Status(
@@ -52,7 +55,17 @@ public final class ScenePod {
                 0);
         var claim = new PodFacts.Claim("data-etcd-1", uid, "Bound", Optional.of("disk-2"), false, claimCreated);
         var pod = new PodFacts(
-                "etcd-1", 1, set, template, Optional.of(status), Optional.of(claim), List.of(), List.of(), repair);
+                "etcd-1",
+                1,
+                set,
+                template,
+                Optional.of(status),
+                Optional.of(claim),
+                List.of(),
+                List.of(),
+                repair,
+                Optional.empty(),
+                List.of());
         return Optional.of(new HostView.Pod(pod));
     }
 }

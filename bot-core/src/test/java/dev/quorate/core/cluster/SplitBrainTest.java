@@ -22,7 +22,7 @@ final class SplitBrainTest {
     private static EndpointView.Current listing(String name) {
         return new EndpointView.Current(
                 41,
-                List.of(new Member(Scene.id(1), name, List.of(new Url("http", "localhost", 2380)), List.of(), false)),
+                List.of(Member.of(Scene.id(1), name, List.of(new Url("http", "localhost", 2380)), List.of(), false)),
                 List.of());
     }
 

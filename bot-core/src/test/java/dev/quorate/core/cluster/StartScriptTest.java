@@ -43,7 +43,7 @@ final class StartScriptTest {
 
     @Test
     void the_lines_of_the_run_before_do_not_count() {
-        var old = new LogLine(START.minusSeconds(5), ETCD);
+        var old = LogLine.ofEtcd(START.minusSeconds(5), ETCD);
 
         assertThat(new StartScript(script(false).pod(), List.of(old)).hasHandedOver())
                 .isFalse();
@@ -58,16 +58,29 @@ final class StartScriptTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                PodStorage.UNKNOWN_PLACE);
         var like = ((HostView.Pod) ScenePod.of("uid", "etcd", new PodFacts.Running(START), PodRepairFacts.NONE)
                         .orElseThrow())
                 .facts();
         var pod = new PodFacts(
-                like.name(), like.ordinal(), like.set(), template, like.status(), like.claim(), List.of(), List.of());
+                like.name(),
+                like.ordinal(),
+                like.set(),
+                template,
+                like.status(),
+                like.claim(),
+                List.of(),
+                List.of(),
+                PodRepairFacts.NONE,
+                Optional.empty(),
+                List.of());
         return new StartScript(
                 pod,
                 Stream.of(lines)
-                        .map(line -> new LogLine(START.plusSeconds(1), line))
+                        .map(line -> LogLine.ofEtcd(START.plusSeconds(1), line))
                         .toList());
     }
 }

@@ -22,9 +22,9 @@ final class StoredMembershipTest {
     }
 
     private static DatabaseEnd database(String version, One... members) {
-        return new DatabaseEnd(40, 100)
+        return DatabaseEnd.of(40, 100)
                 .withClusterVersion(Version.parse(version))
-                .withMembers(List.of(members));
+                .withMembersAndLearners(List.of(members));
     }
 
     @Test

@@ -17,7 +17,8 @@ class TrustedMemberListTest {
         for (var number = 1; number <= 5; number++) {
             scene.silent(number);
         }
-        return scene.host(1, host -> host.database = Optional.of(new DatabaseEnd(40, 50).withMembers(entries)));
+        return scene.host(
+                1, host -> host.database = Optional.of(DatabaseEnd.of(40, 50).withMembersAndLearners(entries)));
     }
 
     private static List<String> voters(Scene scene) {
@@ -57,11 +58,12 @@ class TrustedMemberListTest {
         var scene = storing(List.of(entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")))
                 .host(4, host -> {
                     host.wal = Optional.of(new HostView.WalIdentity(stranger, new ClusterId(99)));
-                    host.database = Optional.of(new DatabaseEnd(9000, 9100)
-                            .withMembers(List.of(new StoredMembers.One(stranger, false, "http://10.0.1.4:2380"))));
+                    host.database = Optional.of(DatabaseEnd.of(9000, 9100)
+                            .withMembersAndLearners(
+                                    List.of(new StoredMembers.One(stranger, false, "http://10.0.1.4:2380"))));
                 });
 
-        assertThat(scene.state().with(Lineage.of(Scene.CLUSTER)).lastMemberList())
+        assertThat(scene.state().withLineage(Lineage.of(Scene.CLUSTER)).lastMemberList())
                 .map(Member::id)
                 .containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
     }

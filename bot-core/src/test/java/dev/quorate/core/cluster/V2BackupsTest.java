@@ -6,6 +6,7 @@ import dev.quorate.core.planning.ClusterIdGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +19,7 @@ class V2BackupsTest {
     private static ClusterState observe(long member, long cluster, String... entries) {
         var now = Instant.parse("2027-01-04T03:00:00Z");
         var wal = new HostView.WalIdentity(new MemberId(member), new ClusterId(cluster));
-        var data =
-                new HostView.DataDirectory("/var/lib/etcd2", true, "700", "etcd", List.of(entries), Optional.of(wal));
+        var data = HostView.DataDirectory.of("/var/lib/etcd2", true, "700", "etcd", List.of(entries), Optional.of(wal));
         var facts = new HostView.Facts(
                 "machine",
                 "boot",
@@ -30,10 +30,13 @@ class V2BackupsTest {
                 0,
                 0,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Symptoms.NONE,
+                Map.of(),
+                DependentUnits.NONE);
         var host = new HostView.Reached(HOST, new Evidence(now, "ssh", Duration.ZERO), facts);
-        return new ClusterState(new ClusterName("lab"), now, List.of(), List.of(host), List.of())
-                .with(Lineage.of(new ClusterId(0x782fbe81b144ccdcL)));
+        return ClusterState.of(new ClusterName("lab"), now, List.of(), List.of(host), List.of())
+                .withLineage(Lineage.of(new ClusterId(0x782fbe81b144ccdcL)));
     }
 
     @Test

@@ -94,7 +94,7 @@ class WorkedTableTest {
     }
 
     private static String words(Change change, ClusterHealth.Clear now) {
-        var left = Arithmetic.of(now).after(change).quorum();
+        var left = Arithmetic.of(now).apply(change).quorum();
         return Guard.objection(change, now, NEW_MEMBER)
                 .map(objection -> objection.reason().name())
                 .orElse("ok -> V" + left.voters() + " S" + left.failureTolerance());
@@ -102,7 +102,7 @@ class WorkedTableTest {
 
     /// Checks that the change is allowed and that afterwards no healthy voter can be spared.
     private static boolean fragile(Change change, ClusterHealth.Clear now) {
-        var left = Arithmetic.of(now).after(change);
+        var left = Arithmetic.of(now).apply(change);
         return Guard.objection(change, now, NEW_MEMBER).isEmpty()
                 && !left.cannotBeSpared().isEmpty()
                 && left.cannotBeSpared().size() == left.quorum().healthy();

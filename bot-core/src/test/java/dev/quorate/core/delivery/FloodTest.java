@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.OutputGapMarker;
@@ -140,8 +142,14 @@ final class FloodTest {
 
     private static VirtualDispatcher post(MemorySpool spool) {
         var memory = new MemoryAuditRecord().toStore();
-        return new VirtualDispatcher(
-                new Store(memory.auditRecord(), memory.outbox(), memory.inbox(), Disk.UNLIMITED, spool));
+        return new VirtualDispatcher(new Store(
+                memory.auditRecord(),
+                memory.outbox(),
+                memory.inbox(),
+                Disk.UNLIMITED,
+                spool,
+                RevisionStore.NONE,
+                IncidentRecord.NONE));
     }
 
     private void begun() {

@@ -27,7 +27,7 @@ final class UnreadMetadataTest {
         var reads = new AtomicInteger();
         var failing = new FailingOutbox(
                 kept.outbox(), key -> !key.startsWith("late/") && reads.incrementAndGet() == fatal, Runnable::run);
-        var post = new VirtualDispatcher(new Store(kept.auditRecord(), failing, kept.inbox()));
+        var post = new VirtualDispatcher(Store.of(kept.auditRecord(), failing, kept.inbox()));
         Story.of(post, 1).whole(0, 2);
         post.run(Duration.ofMinutes(10));
         DeliveryAudit.of(post, "read " + fatal);

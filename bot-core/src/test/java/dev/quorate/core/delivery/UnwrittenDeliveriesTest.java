@@ -47,7 +47,7 @@ final class UnwrittenDeliveriesTest {
         var writes = new AtomicInteger();
         var failing = new FailingOutbox(
                 kept.outbox(), _ -> false, note -> note(note, writes.incrementAndGet(), fatal, manner));
-        var post = new VirtualDispatcher(new Store(kept.auditRecord(), failing, kept.inbox()));
+        var post = new VirtualDispatcher(Store.of(kept.auditRecord(), failing, kept.inbox()));
         var over = Story.of(post, 1).whole(0, STEPS);
         if (restarts) {
             post.run(Duration.ofMillis(over));

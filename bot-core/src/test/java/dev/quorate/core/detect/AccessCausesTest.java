@@ -313,9 +313,9 @@ final class AccessCausesTest {
         var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
         var ward = refusingSecond().goes(1, contact, 1, 1);
 
-        ward.examined(2, exam -> exam.with(processSince(Scene.AT.minusSeconds(60))))
+        ward.examined(2, exam -> exam.withProcess(Optional.of(processSince(Scene.AT.minusSeconds(60)))))
                 .only("bot-blocked-from-client-port 10.0.1.2");
-        assertThat(ward.examined(2, exam -> exam.with(processSince(Scene.AT.plusSeconds(2))))
+        assertThat(ward.examined(2, exam -> exam.withProcess(Optional.of(processSince(Scene.AT.plusSeconds(2)))))
                         .findings())
                 .noneMatch(found -> found.layer() == Layer.BOT);
     }

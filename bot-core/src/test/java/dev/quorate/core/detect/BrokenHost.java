@@ -19,8 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -66,7 +64,7 @@ public final class BrokenHost {
     }
 
     public BrokenHost logs(Source source, Duration ago, String... lines) {
-        Stream.of(lines).forEach(line -> log.add(new LogLine(Scene.AT.minus(ago), source, line)));
+        Stream.of(lines).forEach(line -> log.add(LogLine.parse(Scene.AT.minus(ago), source, line)));
         return this;
     }
 
@@ -80,7 +78,7 @@ public final class BrokenHost {
         return where(host -> {
             host.activeState = state;
             host.subState = "dead";
-            host.symptoms = new Symptoms(List.of(), new TreeSet<>(), result, 90, new TreeSet<>(), List.of());
+            host.symptoms = Symptoms.NONE.withResult(result).withStartSeconds(90);
         });
     }
 
@@ -94,19 +92,11 @@ public final class BrokenHost {
     }
 
     public static HostExam withAddresses(HostExam exam, String... addresses) {
-        return new HostExam(
-                exam.log(),
-                Map.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(addresses),
-                List.of());
+        return HostExam.ofLog(exam.log()).withAddresses(List.of(addresses));
     }
 
     public ClusterState seen() {
-        return scene.state().with(new Examination(Map.of(address, exam.apply(new HostExam(log))), Map.of()));
+        return scene.state().withExam(Examination.NONE.withHosts(Map.of(address, exam.apply(HostExam.ofLog(log)))));
     }
 
     /// Returns all commands that a person is given, after the findings were weighed against each other.

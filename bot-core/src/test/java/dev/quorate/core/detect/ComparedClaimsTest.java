@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.List;
@@ -46,7 +47,8 @@ final class ComparedClaimsTest {
     void one_connection_to_a_member_without_an_endpoint_does_not_speak_for_the_others() {
         var seen = new Ward().peers(1, 3, 1, 1).peers(2, 3, 0, 0).seen();
 
-        assertThat(text(seen.with(seen.endpoints().subList(0, 2)))).contains("Another member is connected to it.");
+        assertThat(text(seen.withEndpoints(seen.endpoints().subList(0, 2))))
+                .contains("Another member is connected to it.");
     }
 
     @Test
@@ -60,11 +62,11 @@ final class ComparedClaimsTest {
 
     @Test
     void a_difference_in_the_setup_names_the_host_on_which_it_was_not_read() {
-        var own = BrokenHost.withAddresses(new HostExam(List.of()), "10.0.1.9");
-        var other = BrokenHost.withAddresses(new HostExam(List.of()), "10.0.1.1");
+        var own = BrokenHost.withAddresses(HostExam.ofLog(List.of()), "10.0.1.9");
+        var other = BrokenHost.withAddresses(HostExam.ofLog(List.of()), "10.0.1.1");
         var seen = Scene.of(3)
                 .silent(2)
-                .exam(new Examination(Map.of(Scene.address(2), own, Scene.address(1), other), Map.of()))
+                .exam(Examination.NONE.withHosts(Map.of(Scene.address(2), own, Scene.address(1), other)))
                 .state();
         var member = ObservedMember.at(Scene.address(2), seen).orElseThrow();
 
@@ -74,7 +76,7 @@ final class ComparedClaimsTest {
 
     @Test
     void a_host_is_compared_with_the_member_that_runs_there_and_not_with_a_leftover_entry() {
-        var leftover = new Member(new MemberId(1), "old", List.of(Scene.peer(2)), List.of(Scene.client(2)), false);
+        var leftover = Member.of(new MemberId(1), "old", List.of(Scene.peer(2)), List.of(Scene.client(2)), false);
         var seen =
                 Scene.of(3).member(4, leftover).unconfigured(4).withoutHost(4).state();
 
@@ -86,7 +88,7 @@ final class ComparedClaimsTest {
 
     @Test
     void a_leftover_entry_without_client_urls_does_not_make_its_host_down() {
-        var leftover = new Member(new MemberId(1), "old", List.of(Scene.peer(2)), List.of(), false);
+        var leftover = Member.of(new MemberId(1), "old", List.of(Scene.peer(2)), List.of(), false);
         var seen =
                 Scene.of(3).member(4, leftover).unconfigured(4).withoutHost(4).state();
 
@@ -114,7 +116,8 @@ final class ComparedClaimsTest {
                                 1,
                                 1,
                                 false,
-                                41));
+                                41,
+                                V2Store.OFF));
 
         assertThat(Findings.detect(scene.state()).getFirst().meaning())
                 .contains("do not see each other's writes")
@@ -141,10 +144,10 @@ final class ComparedClaimsTest {
                 .silent(3)
                 .host(2, one -> one.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Bring it up."))
                 .host(3, one -> one.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Bring it up."))
-                .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                .reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                 .state();
 
-        assertThat(text(seen.with(seen.lineage().with(new Continuity.Broken(open)))))
+        assertThat(text(seen.withLineage(seen.lineage().withContinuity(new Continuity.Broken(open)))))
                 .contains("so it may have lost data")
                 .doesNotContain("had lost data");
     }

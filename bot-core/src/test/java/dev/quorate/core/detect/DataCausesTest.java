@@ -105,7 +105,7 @@ final class DataCausesTest {
         var flags = new TreeSet<>(List.of("--data-dir"));
         var host = BrokenHost.ofThree()
                 .where(SceneHost::wiped)
-                .where(one -> one.symptoms = new Symptoms(List.of(), new TreeSet<>(), "", 0, flags, List.of()));
+                .where(one -> one.symptoms = Symptoms.NONE.withScriptFlags(flags));
         assertThat(host.findings()).isEmpty();
     }
 
@@ -114,7 +114,7 @@ final class DataCausesTest {
         var seen = Scene.of(3)
                 .silent(1)
                 .silent(3)
-                .reading(2, new EndpointView.NotCurrent("no leader"))
+                .reading(2, EndpointView.NotCurrent.of("no leader"))
                 .host(2, SceneHost::wiped)
                 .state();
         assertThat(Findings.detect(seen)).flatMap(BrokenHost::commands).doesNotContain("stop member 10.0.1.2");
@@ -132,7 +132,7 @@ final class DataCausesTest {
     @Test
     void a_lone_member_gets_the_newest_snapshot_with_its_age() {
         var scene =
-                Scene.of(1).snapshot(new Snapshot(Scene.AT.minus(Duration.ofHours(5)), "/backups/a.db", 1, "00", 30));
+                Scene.of(1).snapshot(Snapshot.of(Scene.AT.minus(Duration.ofHours(5)), "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 1).logs(STARTING, FREEPAGES, EXITED);
         assertThat(host.finding("database-damaged").meaning()).endsWith("My newest snapshot is 5 h old.");
         assertThat(host.advice()).containsExactly("restore cluster from a.db");
@@ -140,7 +140,7 @@ final class DataCausesTest {
 
     @Test
     void a_whole_database_beside_a_damaged_log_is_advised_before_an_older_snapshot() {
-        var scene = Scene.of(1).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
+        var scene = Scene.of(1).snapshot(Snapshot.of(Scene.AT, "/backups/a.db", 1, "00", 30));
         assertThat(new BrokenHost(scene, 1).where(host -> host.damaged = true).advice())
                 .containsExactly("recover cluster from 10.0.1.1", "restore cluster from a.db");
     }
@@ -158,15 +158,12 @@ final class DataCausesTest {
 
     @Test
     void intact_data_is_recovered_from_although_a_damaged_copy_goes_further() {
-        var scene = Scene.of(3)
-                .silent(1)
-                .silent(2)
-                .silent(3)
-                .snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
+        var scene =
+                Scene.of(3).silent(1).silent(2).silent(3).snapshot(Snapshot.of(Scene.AT, "/backups/a.db", 1, "00", 30));
         scene.host(1, host -> {
                     host.crashLoops();
                     host.damaged = true;
-                    host.database = Optional.of(new DatabaseEnd(90, 99));
+                    host.database = Optional.of(DatabaseEnd.of(90, 99));
                 })
                 .host(2, SceneHost::crashLoops)
                 .host(2, SceneHost::wiped)
@@ -183,7 +180,7 @@ final class DataCausesTest {
 
     @Test
     void no_restore_is_advised_while_another_member_may_have_the_data() {
-        var scene = Scene.of(3).silent(1).silent(3).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
+        var scene = Scene.of(3).silent(1).silent(3).snapshot(Snapshot.of(Scene.AT, "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 2).logs(STARTING, FREEPAGES, EXITED);
         assertThat(host.finding("database-damaged").meaning())
                 .contains("Keep etcd stopped on this host (`stop member 10.0.1.2`)", "runs with such data")

@@ -90,15 +90,18 @@ final class FailedCureTest {
     }
 
     private static Ward withChangedFile(Ward ward, Instant at) {
-        var times = new HostTimes(Optional.empty(), Optional.empty(), Map.of(PEER, new HostTimes.File(at, 1)));
-        return ward.examined(3, exam -> exam.with(times, List.of()));
+        var times =
+                new HostTimes(Optional.empty(), Optional.empty(), Map.of(PEER, new HostTimes.File(at, 1)), List.of());
+        return ward.examined(3, exam -> exam.withTimeline(times).withConnections(List.of()));
     }
 
     private static Finding correct(Ward ward, Finding found, Map<String, Instant> done) {
         var advice = new Past.GivenAdvice(
                 found.code().id(), found.subject().word(), found.cures().getFirst(), ADVISED, done);
         var seen = ward.seen();
-        return new FailedCure(seen.with(seen.exam().after(Past.NONE.withAdvice(advice))), BotCommand::typed)
+        return new FailedCure(
+                        seen.withExam(seen.exam().withPast(Past.NONE.withAdvice(Optional.of(advice)))),
+                        BotCommand::typed)
                 .correct(found);
     }
 }

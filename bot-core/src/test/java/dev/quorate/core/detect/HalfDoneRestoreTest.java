@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,15 +24,7 @@ class HalfDoneRestoreTest {
                         BrokenHost.fatal("failed to open WAL", "wal: file not found"),
                         BrokenHost.EXITED)
                 .where(one -> one.environment.put("ETCD_WAL_DIR", "/wal/etcd"))
-                .examined(exam -> new HostExam(
-                        exam.log(),
-                        Map.of(),
-                        List.of(),
-                        files,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of()));
+                .examined(exam -> HostExam.ofLog(exam.log()).withFiles(files));
     }
 
     @Test
@@ -67,11 +58,11 @@ class HalfDoneRestoreTest {
         var folder = new SnapshotScheduleState(
                 Optional.empty(), Map.of(), 0, ChangeLogState.OFF, Optional.of("/store/prod"), Optional.empty());
 
-        assertThat(Findings.detect(seen.with(folder)).getFirst().cures())
+        assertThat(Findings.detect(seen.withSchedule(folder)).getFirst().cures())
                 .singleElement()
                 .satisfies(cure ->
                         assertThat(cure.words()).contains("/store/prod/").doesNotContain("etcdutl"));
-        assertThat(Findings.detect(seen.with(folder.withHandedOver(Optional.of("backup.db"))))
+        assertThat(Findings.detect(seen.withSchedule(folder.withHandedOver(Optional.of("backup.db"))))
                         .getFirst()
                         .commands())
                 .containsExactly("restore cluster from backup.db");

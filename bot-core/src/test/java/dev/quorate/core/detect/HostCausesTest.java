@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +75,8 @@ final class HostCausesTest {
                 .where(host -> host.installed = Version.parse("3.6.17"))
                 .finding(code);
         assertThat(finding.summary()).contains(summary);
-        assertThat(finding.evidence().getFirst()).isEqualTo(Clue.logged(new LogLine(Scene.AT.minusSeconds(5), line)));
+        assertThat(finding.evidence().getFirst())
+                .isEqualTo(Clue.logged(LogLine.ofEtcd(Scene.AT.minusSeconds(5), line)));
         assertThat(commands(finding))
                 .endsWith("start member 10.0.1.2")
                 .noneMatch(command -> command.contains("replace"));
@@ -135,7 +135,7 @@ final class HostCausesTest {
     @Test
     void a_full_disk_names_the_large_files_and_never_etcds_own() {
         var finding = BrokenHost.failingWith(FULL)
-                .examined(exam -> exam.with(disk(0, false)))
+                .examined(exam -> exam.withDisks(List.of(disk(0, false))))
                 .finding("disk-full");
         assertThat(evidence(finding))
                 .containsExactly(
@@ -149,14 +149,14 @@ final class HostCausesTest {
     void once_there_is_space_again_a_start_is_all_that_is_left() {
         var finding = BrokenHost.failingWith(FULL)
                 .ended("failed", "exit-code")
-                .examined(exam -> exam.with(disk(5000, false)))
+                .examined(exam -> exam.withDisks(List.of(disk(5000, false))))
                 .finding("not-restarted");
         assertThat(commands(finding)).containsExactly("start member 10.0.1.2");
     }
 
     @Test
     void a_disk_with_errors_is_not_simply_remounted() {
-        var host = BrokenHost.ofThree().examined(exam -> exam.with(disk(5000, true)));
+        var host = BrokenHost.ofThree().examined(exam -> exam.withDisks(List.of(disk(5000, true))));
         assertThat(commands(host.finding("disk-read-only"))).contains("mount -o remount,rw /var");
         host.logs(Source.KERNEL, Duration.ofHours(1), "EXT4-fs (sdb1): Remounting filesystem read-only");
         assertThat(commands(host.finding("disk-read-only"))).noneMatch(command -> command.contains("remount"));
@@ -191,7 +191,7 @@ final class HostCausesTest {
         var finding = BrokenHost.ofThree()
                 .logs(STARTING)
                 .logs(Source.KERNEL, Duration.ofSeconds(4), "Memory cgroup out of memory: Killed process 71 (etcd)")
-                .examined(exam -> exam.with(memory))
+                .examined(exam -> exam.withMemory(Optional.of(memory)))
                 .finding("out-of-memory");
         assertThat(evidence(finding).getLast()).startsWith("MemoryMax allows etcd 200 MiB.");
         assertThat(commands(finding)).anyMatch(command -> command.contains("MemoryMax=419430400"));
@@ -199,9 +199,9 @@ final class HostCausesTest {
 
     @Test
     void a_stopped_process_is_let_go_on() {
-        var process = new EtcdProcess(71, EtcdProcess.State.STOPPED, Scene.AT, MIB, 20, 1024, Optional.empty());
+        var process = new EtcdProcess(71, EtcdProcess.State.STOPPED, Scene.AT, MIB, 20, 1024, Optional.empty(), 0);
         assertThat(commands(BrokenHost.ofThree()
-                        .examined(exam -> exam.with(process))
+                        .examined(exam -> exam.withProcess(Optional.of(process)))
                         .finding("process-frozen")))
                 .containsExactly("kill -CONT 71");
     }
@@ -209,7 +209,7 @@ final class HostCausesTest {
     @Test
     void a_port_that_is_closed_one_way_names_the_direction() {
         var blocked = new BlockedPort(Scene.peer(2), List.of(Scene.address(1)), "no answer");
-        var host = BrokenHost.ofThree().where(one -> one.symptoms = one.symptoms.cutOffBy(List.of(blocked)));
+        var host = BrokenHost.ofThree().where(one -> one.symptoms = one.symptoms.withBlockedPorts(List.of(blocked)));
         assertThat(host.finding("peer-port-blocked").summary())
                 .startsWith("10.0.1.1 cannot connect to peer port 2380 on 10.0.1.2");
     }
@@ -258,15 +258,7 @@ final class HostCausesTest {
         var files = List.of(new SizedFile(Container.MANIFESTS, 4096), new SizedFile(Container.MANIFEST, 2000));
         var host = BrokenHost.ofThree()
                 .where(one -> one.owner = Optional.of(new HostView.Nobody("no unit")))
-                .examined(exam -> new HostExam(
-                        exam.log(),
-                        Map.of(),
-                        List.of(),
-                        files,
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of()));
+                .examined(exam -> HostExam.ofLog(exam.log()).withFiles(files));
         assertThat(host.finding("manifest-broken").summary()).endsWith("its manifest is not valid.");
     }
 
@@ -353,7 +345,7 @@ final class HostCausesTest {
         var host = BrokenHost.ofThree()
                 .where(one -> one.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Bring it up."));
         assertThat(host.finding("host-unreachable").meaning()).contains("will catch up by itself");
-        host.scene.silent(3).reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"));
+        host.scene.silent(3).reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum"));
         assertThat(host.finding("host-unreachable").meaning()).doesNotContain("catch up");
     }
 
@@ -380,8 +372,8 @@ final class HostCausesTest {
 
     @Test
     void a_member_that_is_up_is_warned_of_its_disk_and_not_of_old_lines() {
-        var exam = new HostExam(List.of(new LogLine(Scene.AT, FULL))).with(disk(100, false));
-        assertThat(codes(Scene.of(3).state().with(new Examination(Map.of(Scene.address(1), exam), Map.of()))))
+        var exam = HostExam.ofLog(List.of(LogLine.ofEtcd(Scene.AT, FULL))).withDisks(List.of(disk(100, false)));
+        assertThat(codes(Scene.of(3).state().withExam(Examination.NONE.withHosts(Map.of(Scene.address(1), exam)))))
                 .containsExactly("disk-almost-full");
     }
 
@@ -398,13 +390,14 @@ final class HostCausesTest {
 
     private static void unmount(SceneHost host) {
         var mount = new Symptoms.AbsentMount("/dev/sdb1", "/var/lib/etcd2", "", true);
-        host.symptoms = new Symptoms(List.of(mount), new TreeSet<>(), "", 0, new TreeSet<>(), List.of());
+        host.symptoms = Symptoms.NONE.withAbsentMounts(List.of(mount));
     }
 
     private static HostExam.FileSystem disk(long freeMib, boolean readOnly) {
         var largest = List.of(
                 new SizedFile("/var/lib/etcd2/member/snap/db", 2000 * MIB),
                 new SizedFile("/var/log/app.log", 900 * MIB));
-        return new HostExam.FileSystem("/var", "/dev/sdb1", 20_480 * MIB, freeMib * MIB, 1000, 900, readOnly, largest);
+        return new HostExam.FileSystem(
+                "/var", "/dev/sdb1", 20_480 * MIB, freeMib * MIB, 1000, 900, readOnly, largest, 0, Map.of());
     }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostLookups.SettingLine;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.detect.facts.HostSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,8 +111,8 @@ final class HostSettingsTest {
     void the_manifest_is_edited_where_the_stop_has_put_it() {
         unitName = Container.KUBELET;
         arguments = List.of("etcd", "--name=a");
-        container = Optional.of(
-                new Container("kubelet", "etcd", arguments, new TreeMap<>(), new TreeMap<>(), List.of(), ""));
+        container = Optional.of(new Container(
+                "kubelet", "etcd", arguments, new TreeMap<>(), new TreeMap<>(), List.of(), "", List.of()));
         lines.add(new SettingLine("--name", Container.MANIFEST, 20));
 
         assertThat(set("max-wals")).isEqualTo("add `- --max-wals=5` to etcd's flags in " + Container.MANIFEST);
@@ -144,8 +146,8 @@ final class HostSettingsTest {
     private void runContainer(String... words) {
         arguments = List.of(words);
         var run = ContainerRun.of(arguments).orElseThrow();
-        container = Optional.of(
-                new Container(run.engine(), run.image(), run.command(), new TreeMap<>(), run.mounts(), List.of(), ""));
+        container = Optional.of(new Container(
+                run.engine(), run.image(), run.command(), new TreeMap<>(), run.mounts(), List.of(), "", List.of()));
     }
 
     private String set(String flag) {
@@ -183,7 +185,10 @@ final class HostSettingsTest {
                 0,
                 0,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Symptoms.NONE,
+                Map.of(),
+                DependentUnits.NONE);
         var address = new Address("10.0.1.2");
         var view = new HostView.Reached(address, new Evidence(Instant.EPOCH, "ssh", Duration.ZERO), facts);
         return new HostSettings(address, Optional.of(view), Optional.empty(), lines, willBeStopped);

@@ -40,10 +40,10 @@ public final class LogCorpus {
             for (var row : Files.readAllLines(FOLDER.resolve(fault + ".txt"))) {
                 var cells = row.split("\t", 2);
                 var text = redactor.redactLine(cells[1]);
-                variants.computeIfAbsent(cells[0], _ -> new ArrayList<>()).add(new LogLine(Instant.EPOCH, text));
+                variants.computeIfAbsent(cells[0], _ -> new ArrayList<>()).add(LogLine.ofEtcd(Instant.EPOCH, text));
                 if (cells[0].equals("3.4/text")) {
                     variants.computeIfAbsent("3.4/journal", _ -> new ArrayList<>())
-                            .add(new LogLine(
+                            .add(LogLine.ofEtcd(
                                     Instant.EPOCH, TEXT_PREFIX.matcher(text).replaceFirst("")));
                 }
             }

@@ -40,7 +40,7 @@ final class ServingMemberDetectorTest {
         var ward = new Ward();
         ward.scene.host(2, host -> {
             hasStray(host);
-            host.symptoms = host.symptoms.ownedBy(new TreeSet<>(List.of("root")));
+            host.symptoms = host.symptoms.withOwners(new TreeSet<>(List.of("root")));
         });
 
         assertThat(lines(warnings(ward).getFirst())).containsSubsequence(GUARDED_KILL, "diagnose 10.0.1.2");
@@ -112,7 +112,7 @@ final class ServingMemberDetectorTest {
         assertThat(warnings(ward)).as("the port is open again").isEmpty();
 
         var closed = new BlockedPort(Scene.peer(3), List.of(Scene.address(1)), "no answer");
-        ward.scene.host(1, host -> host.symptoms = host.symptoms.cutOffBy(List.of(closed)));
+        ward.scene.host(1, host -> host.symptoms = host.symptoms.withBlockedPorts(List.of(closed)));
 
         assertThat(only(ward).code().id()).isEqualTo("peer-port-blocked");
     }
@@ -127,7 +127,7 @@ final class ServingMemberDetectorTest {
                         + " could not connect: dial tcp 10.0.1.3:2380: connect: connection refused",
                 JUST_NOW);
         var closed = new BlockedPort(Scene.peer(3), List.of(Scene.address(1)), "the connection is refused");
-        ward.scene.host(1, host -> host.symptoms = host.symptoms.cutOffBy(List.of(closed)));
+        ward.scene.host(1, host -> host.symptoms = host.symptoms.withBlockedPorts(List.of(closed)));
         ward.scene.host(3, host -> host.environment.put("ETCD_LISTEN_PEER_URLS", "http://127.0.0.1:2380"));
 
         var finding = only(ward);
@@ -159,7 +159,7 @@ final class ServingMemberDetectorTest {
         ward.logs(1, 1, failure(2, "lookup node2: no such host"), JUST_NOW)
                 .logs(1, 1, failure(3, "i/o timeout"), JUST_NOW);
         var closed = new BlockedPort(Scene.peer(3), List.of(Scene.address(1)), "no answer");
-        ward.scene.host(1, host -> host.symptoms = host.symptoms.cutOffBy(List.of(closed)));
+        ward.scene.host(1, host -> host.symptoms = host.symptoms.withBlockedPorts(List.of(closed)));
 
         assertThat(warnings(ward))
                 .extracting(finding -> finding.code().id())
@@ -187,7 +187,7 @@ final class ServingMemberDetectorTest {
         for (var number = 1; number <= 3; number++) {
             var name = "node" + number;
             var peer = List.of(new Url("http", name, 2380));
-            ward.scene.member(number, new Member(Scene.id(number), name, peer, List.of(Scene.client(number)), false));
+            ward.scene.member(number, Member.of(Scene.id(number), name, peer, List.of(Scene.client(number)), false));
         }
         return ward;
     }

@@ -52,8 +52,8 @@ final class SetupChangesTest {
     void the_last_end_counts_although_an_earlier_one_said_more() {
         var killed = "etcd2.service: Failed with result 'oom-kill'.";
         var log = List.of(
-                new LogLine(Scene.AT.minusSeconds(600), "panic: long ago"),
-                new LogLine(Scene.AT, Source.SYSTEMD, killed));
+                LogLine.ofEtcd(Scene.AT.minusSeconds(600), "panic: long ago"),
+                LogLine.parse(Scene.AT, Source.SYSTEMD, killed));
 
         assertThat(FatalLine.in(log)).contains(log.getLast());
     }
@@ -71,10 +71,10 @@ final class SetupChangesTest {
     @Test
     void files_and_a_boot_since_it_was_last_ready_are_named() {
         var files = Map.of(SETTINGS, changed(Duration.ofHours(1)), "/usr/bin/etcd2", changed(Duration.ofHours(3)));
-        var timeline = new HostTimes(Optional.of(Scene.AT.minusSeconds(60)), Optional.empty(), files);
+        var timeline = new HostTimes(Optional.of(Scene.AT.minusSeconds(60)), Optional.empty(), files, List.of());
         var host = BrokenHost.ofThree()
                 .logs(Source.ETCD, Duration.ofHours(2), READY)
-                .examined(exam -> exam.with(timeline, List.of()));
+                .examined(exam -> exam.withTimeline(timeline).withConnections(List.of()));
 
         var finding = unknown(host);
 
@@ -91,10 +91,11 @@ final class SetupChangesTest {
         var timeline = new HostTimes(
                 Optional.empty(),
                 Optional.of(Scene.AT.minusSeconds(900)),
-                Map.of(SETTINGS, changed(Duration.ofSeconds(secondsAgo))));
+                Map.of(SETTINGS, changed(Duration.ofSeconds(secondsAgo))),
+                List.of());
         var finding = BrokenHost.failingWith(BrokenHost.fatal("discovery failed", "auth: invalid auth options"))
                 .ended("failed", "start-limit-hit")
-                .examined(exam -> exam.with(timeline, List.of()))
+                .examined(exam -> exam.withTimeline(timeline).withConnections(List.of()))
                 .finding("start-limit-hit");
 
         assertThat(finding.cures().getFirst().words().contains(SETTINGS)).isEqualTo(isChecked);
@@ -106,8 +107,8 @@ final class SetupChangesTest {
     void an_unknown_error_is_dealt_with_before_another_start(String error, String first) {
         var finding = BrokenHost.failingWith(BrokenHost.fatal("discovery failed", error))
                 .ended("failed", "start-limit-hit")
-                .examined(exam ->
-                        exam.with(new HostExam.FileSystem("/", "sda", 1L << 36, 1L << 35, 0, 0, false, List.of())))
+                .examined(exam -> exam.withDisks(List.of(
+                        new HostExam.FileSystem("/", "sda", 1L << 36, 1L << 35, 0, 0, false, List.of(), 0, Map.of()))))
                 .finding("start-limit-hit");
 
         assertThat(finding.cures().getFirst().words()).contains(first);
@@ -119,11 +120,12 @@ final class SetupChangesTest {
         var timeline = new HostTimes(
                 Optional.empty(),
                 Optional.of(Scene.AT.minusSeconds(900)),
-                Map.of(SETTINGS, changed(Duration.ofSeconds(60))));
+                Map.of(SETTINGS, changed(Duration.ofSeconds(60))),
+                List.of());
         var finding = BrokenHost.ofThree()
                 .logs("ready to serve client requests", BrokenHost.fatal("listener failed", "new"), BrokenHost.EXITED)
                 .ended("failed", "start-limit-hit")
-                .examined(exam -> exam.with(timeline, List.of()))
+                .examined(exam -> exam.withTimeline(timeline).withConnections(List.of()))
                 .finding("start-limit-hit");
 
         assertThat(finding.cures().getFirst().words()).contains(SETTINGS);
@@ -134,12 +136,15 @@ final class SetupChangesTest {
     void a_crash_in_another_data_directory_is_over_once_the_setting_is_taken_back(
             String used, int secondsAgo, String code) {
         var timeline = new HostTimes(
-                Optional.empty(), Optional.empty(), Map.of(SETTINGS, changed(Duration.ofSeconds(secondsAgo))));
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(SETTINGS, changed(Duration.ofSeconds(secondsAgo))),
+                List.of());
 
         var _ = BrokenHost.ofThree()
                 .logs("etcdserver: data dir = " + used, "panic: tocommit(23) is out of range [lastIndex(0)]")
                 .ended("failed", "start-limit-hit")
-                .examined(exam -> exam.with(timeline, List.of()))
+                .examined(exam -> exam.withTimeline(timeline).withConnections(List.of()))
                 .finding(code);
     }
 

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 
 class SnapshotFindingsTest {
     private static final SnapshotScheduleState LATE =
-            new SnapshotScheduleState(Optional.empty(), Map.of(SnapshotScheduleState.Fault.LATE, "my disk is full"));
+            SnapshotScheduleState.UNKNOWN.withFaults(Map.of(SnapshotScheduleState.Fault.LATE, "my disk is full"));
     private static final Snapshot DIFFERED = compared(9, 2, Scene.id(2));
 
     @Test
     void a_late_snapshot_is_said_and_leaves_the_exit_code() {
         for (var question : List.<Question>of(new HealthQuestion(), new DiagnoseQuestion())) {
-            var report = question.answer(Optional.empty(), Scene.of(3).state().with(LATE), Planner.NONE);
+            var report = question.answer(Optional.empty(), Scene.of(3).state().withSchedule(LATE), Planner.NONE);
 
             assertThat(report.rows().toString())
                     .contains("snapshots need attention", "was missed: my disk is full")
@@ -51,7 +51,7 @@ class SnapshotFindingsTest {
                 Scene.of(3).silent(3).host(3, SceneHost::crashLoops),
                 Scene.of(3).silent(2).silent(3))) {
             var plain = scene.snapshot(compared(9, 3)).state();
-            var troubled = scene.snapshot(lockingOut(DIFFERED)).state().with(LATE);
+            var troubled = scene.snapshot(lockingOut(DIFFERED)).state().withSchedule(LATE);
 
             assertThat(Findings.detect(troubled)).isEqualTo(Findings.detect(plain));
             assertThat(new Advisor(Planner.NONE, troubled)
@@ -70,11 +70,11 @@ class SnapshotFindingsTest {
     @Test
     void an_id_from_before_a_restore_is_not_another_cluster() {
         var other = new ClusterId(7);
-        var seen = with(compared(1, 3).with(Provenance.OF_A_PLAN.from(other)));
+        var seen = with(compared(1, 3).withProvenance(Provenance.OF_A_PLAN.from(other)));
 
-        assertThat(codes(seen.with(Lineage.of(Scene.CLUSTER)))).containsExactly("snapshot-of-another-cluster");
-        assertThat(codes(seen.with(
-                        new Lineage(List.of(other, Scene.CLUSTER), Set.of(other, Scene.CLUSTER), 0, Set.of()))))
+        assertThat(codes(seen.withLineage(Lineage.of(Scene.CLUSTER)))).containsExactly("snapshot-of-another-cluster");
+        assertThat(codes(seen.withLineage(
+                        Lineage.UNKNOWN.withHad(List.of(other, Scene.CLUSTER)).withOwn(Set.of(other, Scene.CLUSTER)))))
                 .isEmpty();
     }
 
@@ -83,8 +83,8 @@ class SnapshotFindingsTest {
         assertThat(codes(with(compared(1, 2), DIFFERED))).containsExactly("snapshot-members-differ");
         assertThat(codes(with(compared(1, 3), DIFFERED))).isEmpty();
         assertThat(codes(with(compared(1, 2, Scene.id(7))))).isEmpty();
-        assertThat(codes(with(DIFFERED).with(hashes(1)))).isEmpty();
-        assertThat(codes(with(DIFFERED).with(hashes(2)))).containsExactly("data-differs");
+        assertThat(codes(with(DIFFERED).withHashes(hashes(1)))).isEmpty();
+        assertThat(codes(with(DIFFERED).withHashes(hashes(2)))).containsExactly("data-differs");
     }
 
     private static Map<MemberId, DataHash> hashes(long ofSecond) {
@@ -93,12 +93,12 @@ class SnapshotFindingsTest {
     }
 
     private static Snapshot lockingOut(Snapshot one) {
-        return one.with(new SnapshotLogin.Fails(SnapshotLogin.Cause.OTHER_PASSWORD, "root"));
+        return one.withLogin(new SnapshotLogin.Fails(SnapshotLogin.Cause.OTHER_PASSWORD, "root"));
     }
 
     private static Snapshot compared(int hoursAgo, int agreeing, MemberId... differing) {
-        return new Snapshot(Scene.AT.minus(Duration.ofHours(hoursAgo)), hoursAgo + ".db", 1, "", 2)
-                .with(Provenance.OF_A_PLAN
+        return Snapshot.of(Scene.AT.minus(Duration.ofHours(hoursAgo)), hoursAgo + ".db", 1, "", 2)
+                .withProvenance(Provenance.OF_A_PLAN
                         .from(Scene.CLUSTER)
                         .withAgreement(new MemberAgreement(agreeing, 3, List.of(differing))));
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
@@ -18,6 +19,7 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Finding;
@@ -156,7 +158,7 @@ public final class Ward {
 
     public Ward logs(int number, int times, String line, Duration ago) {
         logs.computeIfAbsent(number, _ -> new ArrayList<>())
-                .addAll(Collections.nCopies(times, new LogLine(Scene.AT.minus(ago), line)));
+                .addAll(Collections.nCopies(times, LogLine.ofEtcd(Scene.AT.minus(ago), line)));
         return this;
     }
 
@@ -170,7 +172,8 @@ public final class Ward {
                         1 << 26,
                         openFiles,
                         1024,
-                        throttling));
+                        throttling,
+                        0));
         return this;
     }
 
@@ -183,18 +186,10 @@ public final class Ward {
         for (var number = 1; number <= 3; number++) {
             scene.status(
                     number,
-                    was -> new EndpointView.Status(
-                            was.clusterId(),
-                            was.memberId(),
-                            was.version(),
-                            was.leader(),
-                            was.term(),
-                            was.raftIndex(),
-                            was.appliedIndex(),
-                            bytes,
-                            inUse,
-                            false,
-                            was.revision()));
+                    was -> was.withDbBytes(bytes)
+                            .withDbInUseBytes(inUse)
+                            .withLearner(false)
+                            .withV2(V2Store.OFF));
         }
         return this;
     }
@@ -301,11 +296,15 @@ public final class Ward {
         var hosts = new HashMap<Address, HostExam>();
         var endpoints = new HashMap<Url, Vitals>();
         for (var number = 1; number <= 3; number++) {
-            var exam = new HostExam(logs.getOrDefault(number, List.of())).with(files.getOrDefault(number, Map.of()));
+            var exam = HostExam.ofLog(logs.getOrDefault(number, List.of()))
+                    .withCertificates(files.getOrDefault(number, Map.of()));
             hosts.put(
                     Scene.address(number),
                     bends.getOrDefault(number, same -> same)
-                            .apply(processes.containsKey(number) ? exam.with(processes.get(number)) : exam));
+                            .apply(
+                                    processes.containsKey(number)
+                                            ? exam.withProcess(Optional.of(processes.get(number)))
+                                            : exam));
             var samples =
                     List.of(sample(first.get(number), Scene.AT), sample(second.get(number), Scene.AT.plus(WINDOW)));
             endpoints.put(
@@ -316,9 +315,12 @@ public final class Ward {
                             denial,
                             samples.subList(0, withoutMetrics.contains(number) ? 0 : resampled ? 2 : 1),
                             peerPorts.getOrDefault(number, new Contact.Untried()),
-                            resampled));
+                            resampled,
+                            Contents.UNKNOWN,
+                            Optional.empty(),
+                            Optional.empty()));
         }
-        return state.with(new Examination(hosts, endpoints));
+        return state.withExam(Examination.NONE.withHosts(hosts).withEndpoints(endpoints));
     }
 
     /// Returns what all detectors find, as `code subject`.

@@ -46,7 +46,7 @@ final class StandbyChatHandlerTest {
 
     private static IncomingMessage said(String account, int number) {
         return new IncomingMessage(
-                new Account("slack", account),
+                Account.ofId("slack", account),
                 new Place("slack:C1", "t" + number),
                 "health",
                 IncomingMessage.Addressing.ADDRESSED,

@@ -23,7 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class StandbyConsoleHandlerTest {
-    private static final Account ALICE = new Account("unix", "alice");
+    private static final Account ALICE = Account.ofId("unix", "alice");
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final ScriptedChat chat = new ScriptedChat("console");
@@ -36,7 +36,7 @@ final class StandbyConsoleHandlerTest {
     }
 
     private static IncomingMessage said(String thread) {
-        return new IncomingMessage(ALICE, new Place("console:ops", thread), "status");
+        return IncomingMessage.addressed(ALICE, new Place("console:ops", thread), "status");
     }
 
     @Test
@@ -68,7 +68,7 @@ final class StandbyConsoleHandlerTest {
     @Test
     void a_stop_is_kept_also_where_nobody_leads() {
         leader = Optional.empty();
-        var stop = new IncomingMessage(ALICE, new Place("console:ops", "t1"), "stop");
+        var stop = IncomingMessage.addressed(ALICE, new Place("console:ops", "t1"), "stop");
         on(inbox).handle(stop);
         assertThat(inbox.unclaimed()).extracting(IncomingMessage::text).containsExactly("stop");
         assertThat(chat.told()).singleElement().satisfies(told -> {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class InboxTrackerTest {
     private static final IncomingMessage STOP = new IncomingMessage(
-            new Account("slack", "U1"),
+            Account.ofId("slack", "U1"),
             new Place("slack:C1", "1"),
             "stop",
             IncomingMessage.Addressing.ADDRESSED,

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class MessageThrottleTest {
-    private static final Account ALICE = new Account("slack", "U1");
-    private static final Account ALICE_ELSEWHERE = new Account("discord", "1");
-    private static final Account BOB = new Account("slack", "U2");
+    private static final Account ALICE = Account.ofId("slack", "U1");
+    private static final Account ALICE_ELSEWHERE = Account.ofId("discord", "1");
+    private static final Account BOB = Account.ofId("slack", "U2");
     private static final Person PERSON = new Person("alice", Set.of("etcd-oncall"));
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-23T02:11:40Z"));
@@ -54,8 +54,8 @@ final class MessageThrottleTest {
     void nobody_else_receives_less_for_it_whether_known_or_not() {
         heard(ALICE, 1_000);
         assertThat(heard(BOB, 5)).isEqualTo(5);
-        assertThat(heard(new Account("slack", "U3"), 1_000)).isEqualTo(5);
-        assertThat(heard(new Account("slack", "U4"), 5)).isEqualTo(5);
+        assertThat(heard(Account.ofId("slack", "U3"), 1_000)).isEqualTo(5);
+        assertThat(heard(Account.ofId("slack", "U4"), 5)).isEqualTo(5);
     }
 
     @Test
@@ -70,7 +70,7 @@ final class MessageThrottleTest {
 
     @Test
     void accounts_without_number_do_not_fill_the_memory_and_take_nothing_from_anybody() {
-        IntStream.range(0, 30_000).forEach(number -> heard(new Account("slack", "X" + number), 1));
+        IntStream.range(0, 30_000).forEach(number -> heard(Account.ofId("slack", "X" + number), 1));
         assertThat(heard(BOB, 5)).isEqualTo(5);
     }
 
@@ -88,6 +88,6 @@ final class MessageThrottleTest {
     }
 
     private static IncomingMessage said(Account account) {
-        return new IncomingMessage(account, new Place("slack:C1", "t1"), "status");
+        return IncomingMessage.addressed(account, new Place("slack:C1", "t1"), "status");
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
@@ -55,8 +56,7 @@ final class ElectionTest {
         var cold = new AlteredEtcd(
                 cluster,
                 view -> asked.add(view.endpoint())
-                        ? new EndpointView.Silent(
-                                view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late")
+                        ? EndpointView.Silent.of(view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late")
                         : view);
         assertThat(look(cold)).isInstanceOf(ClusterHealth.Clear.class);
     }
@@ -86,18 +86,10 @@ final class ElectionTest {
                         ? new EndpointView.Answered(
                                 url,
                                 evidence,
-                                new EndpointView.Status(
-                                        was.clusterId(),
-                                        was.memberId(),
-                                        was.version(),
-                                        MemberId.NOBODY,
-                                        was.term() - 1,
-                                        was.raftIndex(),
-                                        was.appliedIndex(),
-                                        was.dbBytes(),
-                                        was.dbInUseBytes(),
-                                        false,
-                                        was.revision()),
+                                was.withLeader(MemberId.NOBODY)
+                                        .withTerm(was.term() - 1)
+                                        .withLearner(false)
+                                        .withV2(V2Store.OFF),
                                 reading)
                         : view);
         return new Observer(clock)
@@ -118,7 +110,7 @@ final class ElectionTest {
                                 view.endpoint(),
                                 view.evidence(),
                                 answered.status(),
-                                new EndpointView.NotCurrent("it cannot read from a quorum now"))
+                                EndpointView.NotCurrent.of("it cannot read from a quorum now"))
                         : view);
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -77,7 +78,8 @@ final class HashReaderTest {
                 0,
                 0,
                 false,
-                was.revision() - revisions);
+                was.revision() - revisions,
+                V2Store.OFF);
         return new EndpointView.Answered(
                 url, evidence, status, new EndpointView.Current(status.revision(), now.members(), now.alarms()));
     }

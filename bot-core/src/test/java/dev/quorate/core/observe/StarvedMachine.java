@@ -73,7 +73,7 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
         var isSilent = view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT;
         return isInTime(endpoint.address(), deadline, isSilent)
                 ? view
-                : new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
+                : EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,11 +73,13 @@ final class StoredDataReaderTest {
         public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
             var read = (WalResult.Read) cluster.readWal(host, dataDirectory, deadline);
             var stored = read.database().orElseThrow();
-            var update = stored.newest().map(change -> new StoredChange(change.key(), change.revision(), 1));
+            var update = stored.newest()
+                    .map(change -> new StoredChange(change.key(), change.revision(), 1, new TreeMap<>()));
             return new WalResult.Read(
                     read.end(),
-                    Optional.of(new DatabaseEnd(stored.revision(), stored.index(), update)
-                            .logged(Optional.of(new LogEntry(2, stored.index(), 7)))),
+                    Optional.of(DatabaseEnd.of(stored.revision(), stored.index())
+                            .withNewest(update)
+                            .withLastWrite(Optional.of(new LogEntry(2, stored.index(), 7)))),
                     Optional.empty());
         }
 

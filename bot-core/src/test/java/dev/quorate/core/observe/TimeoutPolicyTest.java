@@ -51,7 +51,7 @@ final class TimeoutPolicyTest {
     void one_slow_read_does_not_make_a_member_down() throws Exception {
         change = view -> isTry(1, view) && view instanceof EndpointView.Answered answered
                 ? new EndpointView.Answered(
-                        third, view.evidence(), answered.status(), new EndpointView.NotCurrent("it is slow"))
+                        third, view.evidence(), answered.status(), EndpointView.NotCurrent.of("it is slow"))
                 : view;
         assertThat(healthy()).isEqualTo(3);
     }
@@ -84,7 +84,7 @@ final class TimeoutPolicyTest {
         cluster.freeze(3);
         assertThat(waits()).containsExactly(TWO_SECONDS, TWO_SECONDS);
         change = view -> view.endpoint().equals(third)
-                ? new EndpointView.Silent(third, view.evidence(), EndpointView.Silence.OTHER, "no route to host")
+                ? EndpointView.Silent.of(third, view.evidence(), EndpointView.Silence.OTHER, "no route to host")
                 : view;
         assertThat(healthy()).isEqualTo(2);
         change = view -> view;
@@ -134,14 +134,14 @@ final class TimeoutPolicyTest {
         change = view -> view.endpoint().equals(third) ? late(view) : view;
         assertThat(waitForHost()).isEqualTo(Duration.ofSeconds(5));
         assertThat(waitForHost()).isLessThan(TWO_SECONDS);
-        change = view -> new EndpointView.Silent(view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "no");
+        change = view -> EndpointView.Silent.of(view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "no");
         assertThat(waitForHost()).isEqualTo(Duration.ofSeconds(5));
     }
 
     @Test
     void a_living_host_that_is_not_reached_is_visited_twice_and_then_once() throws Exception {
         cluster.unreachable(3);
-        change = view -> new EndpointView.Silent(view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "no");
+        change = view -> EndpointView.Silent.of(view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "no");
         waitForHost();
         assertThat(visits).hasValue(2);
         waitForHost();
@@ -233,7 +233,7 @@ final class TimeoutPolicyTest {
     }
 
     private static EndpointView late(EndpointView view) {
-        return new EndpointView.Silent(view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late");
+        return EndpointView.Silent.of(view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late");
     }
 
     private int healthy() throws InterruptedException {

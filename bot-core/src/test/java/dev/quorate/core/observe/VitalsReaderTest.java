@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Examination;
@@ -102,10 +101,10 @@ final class VitalsReaderTest {
 
     @Test
     void a_port_that_refused_is_tried_again_with_the_second_sample() throws InterruptedException {
-        var refused = new Vitals(Credentials.NONE, new Contact.Refused(), Optional.empty(), List.of());
+        var refused = Vitals.NONE.withClientPort(new Contact.Refused());
         var seen = scene.silent(2, Silence.REFUSED, "")
                 .state()
-                .with(new Examination(Map.of(), Map.of(Scene.client(2), refused)));
+                .withExam(Examination.NONE.withEndpoints(Map.of(Scene.client(2), refused)));
         assertThat(exams.sampleAgain(seen).get(Scene.client(2)).clientPort()).isEqualTo(new Contact.Open());
 
         cluster.kill(2);
@@ -115,7 +114,7 @@ final class VitalsReaderTest {
     private ClusterState first() throws InterruptedException {
         var seen = scene.state();
         var endpoints = seen.endpoints().stream().map(EndpointView::endpoint).toList();
-        return seen.with(new Examination(Map.of(), exams.readVitals(endpoints, true, seen)));
+        return seen.withExam(Examination.NONE.withEndpoints(exams.readVitals(endpoints, true, seen)));
     }
 
     /// Notes what is dialed, and denies whoever asks.
@@ -124,8 +123,7 @@ final class VitalsReaderTest {
         public Vitals readVitals(Url endpoint, Set<Part> parts, Duration deadline) {
             parts.forEach(part -> asked.add(endpoint + " " + part));
             return parts.contains(Part.DENIAL)
-                    ? new Vitals(
-                            Credentials.NONE, new Contact.Untried(), Optional.of(Vitals.Denial.NOT_ROOT), List.of())
+                    ? Vitals.NONE.withDenial(Optional.of(Vitals.Denial.NOT_ROOT))
                     : cluster.readVitals(endpoint, parts, deadline);
         }
 

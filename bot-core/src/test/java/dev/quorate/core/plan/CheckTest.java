@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -67,25 +68,13 @@ class CheckTest {
     }
 
     private static Snapshot snapshot(String at) {
-        return new Snapshot(Instant.parse(at), "snapshots/a.db", 20_512, "5a".repeat(32), 41);
+        return Snapshot.of(Instant.parse(at), "snapshots/a.db", 20_512, "5a".repeat(32), 41);
     }
 
     private static Scene applied(long applied) {
         return Scene.of(3)
                 .learner(2)
-                .status(
-                        2,
-                        was -> new EndpointView.Status(
-                                was.clusterId(),
-                                was.memberId(),
-                                was.version(),
-                                was.leader(),
-                                was.term(),
-                                was.raftIndex(),
-                                applied,
-                                was.dbBytes(),
-                                was.dbInUseBytes(),
-                                was.learner()));
+                .status(2, was -> was.withAppliedIndex(applied).withRevision(0).withV2(V2Store.OFF));
     }
 
     private static Check withoutMore() {
@@ -217,7 +206,9 @@ class CheckTest {
                                                 1,
                                                 1,
                                                 1,
-                                                false)),
+                                                false,
+                                                0,
+                                                V2Store.OFF)),
                         "never",
                         "answers with the member id " + Scene.id(66)),
                 row("caught up", new ClusterCheck.CaughtUp(PEER, 10), applied(42), "holds", "9 log entries behind"),
@@ -334,7 +325,7 @@ class CheckTest {
                 row(
                         "alone and reading only",
                         new DataCheck.WritesAlone(Scene.id(1)),
-                        Scene.of(1).reading(1, new EndpointView.NotCurrent("it accepts no writes yet")),
+                        Scene.of(1).reading(1, EndpointView.NotCurrent.of("it accepts no writes yet")),
                         "not",
                         "it accepts no writes yet"),
                 row(
@@ -364,7 +355,8 @@ class CheckTest {
                 row(
                         "joiners will get all data",
                         new RecoveryCheck.Reproducible(Scene.address(1)),
-                        both(298, 10).host(1, host -> host.database = host.database.map(end -> end.reproducible(true))),
+                        both(298, 10)
+                                .host(1, host -> host.database = host.database.map(end -> end.withReproducible(true))),
                         "holds",
                         "index 10"),
                 row(
@@ -380,7 +372,7 @@ class CheckTest {
                                 .host(
                                         1,
                                         host -> host.database =
-                                                host.database.map(end -> end.with(Set.of(Scene.id(1))))),
+                                                host.database.map(end -> end.withLearners(Set.of(Scene.id(1))))),
                         "not",
                         "as a voter"),
                 row(

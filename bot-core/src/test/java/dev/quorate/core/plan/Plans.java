@@ -51,7 +51,7 @@ public final class Plans {
                 seen.at(),
                 seen.fingerprint(),
                 Arithmetic.of((ClusterHealth.Clear) seen.health()),
-                List.of(new HostFocus(HOST, UNIT, DATA)),
+                List.of(new HostFocus(HOST, UNIT, DATA, "")),
                 new Remarks(List.of(Remark.aboutHost("it", Remark.Kind.MEMBER_DOWN, "it is down: connection refused"))),
                 steps);
     }

@@ -128,7 +128,7 @@ final class PodCheckRows {
         var members = List.of(new StoredMembers.One(Scene.id(2), isLearner, ""));
         return held(true, ENDED).silent(2).host(2, host -> {
             host.end = Optional.of(new LogEnd(2, 100 + unapplied, 100, 0, false));
-            host.database = Optional.of(new DatabaseEnd(revision, 100).withMembers(members));
+            host.database = Optional.of(DatabaseEnd.of(revision, 100).withMembersAndLearners(members));
         });
     }
 
@@ -137,8 +137,9 @@ final class PodCheckRows {
         var members = List.of(new StoredMembers.One(Scene.id(listed), true, ""));
         return held(true, ENDED).learner(2).silent(2).host(2, host -> {
             host.wal = Optional.of(new HostView.WalIdentity(Scene.id(owner), Scene.CLUSTER));
-            host.database = Optional.of(
-                    new DatabaseEnd(revision, 100).withMembers(members).withSize(bytes));
+            host.database = Optional.of(DatabaseEnd.of(revision, 100)
+                    .withMembersAndLearners(members)
+                    .withBytes(bytes));
         });
     }
 
@@ -168,7 +169,7 @@ final class PodCheckRows {
             boolean isHoldSeen,
             PodFacts.State state,
             PodRepairFacts.Ephemeral... containers) {
-        var repair = new PodRepairFacts(Optional.empty(), Optional.empty(), isHoldSeen, List.of(containers));
+        var repair = PodRepairFacts.of(Optional.empty(), Optional.empty(), isHoldSeen, List.of(containers));
         return Scene.of(3).host(2, host -> host.owner = ScenePod.of(uid, image, state, repair));
     }
 }

@@ -25,7 +25,7 @@ class TargetTest {
 
     private static Scene scene() {
         return Scene.of(3)
-                .member(2, new Member(SHORT, "node2", List.of(Scene.peer(2)), List.of(Scene.client(2)), false));
+                .member(2, Member.of(SHORT, "node2", List.of(Scene.peer(2)), List.of(Scene.client(2)), false));
     }
 
     @ParameterizedTest(name = "`{0}` is the second member")

@@ -18,7 +18,7 @@ final class ClusterIdGuardTest {
 
     @Test
     void endpoints_that_answer_as_another_cluster_are_not_worked_on() {
-        assertThat(ClusterIdGuard.findRefusal(Scene.of(3).state().with(OTHER)))
+        assertThat(ClusterIdGuard.findRefusal(Scene.of(3).state().withLineage(OTHER)))
                 .map(Refusal::why)
                 .contains("Its endpoints belong to cluster 181c969f82c4656, but I expect b.");
     }
@@ -26,14 +26,14 @@ final class ClusterIdGuardTest {
     /// Two clusters share three hosts, and each host shows the etcd of the healthy one.
     @Test
     void logs_of_another_cluster_on_the_hosts_of_one_that_is_silent_are_not_touched() {
-        assertThat(ClusterIdGuard.findRefusal(silent().state().with(OTHER)))
+        assertThat(ClusterIdGuard.findRefusal(silent().state().withLineage(OTHER)))
                 .map(Refusal::why)
                 .contains("10.0.1.1 has data of cluster 181c969f82c4656, but I expect b.");
     }
 
     @Test
     void its_own_logs_and_those_of_a_cluster_that_we_never_knew_are_worked_on() {
-        assertThat(ClusterIdGuard.findRefusal(silent().state().with(Lineage.of(Scene.CLUSTER))))
+        assertThat(ClusterIdGuard.findRefusal(silent().state().withLineage(Lineage.of(Scene.CLUSTER))))
                 .isEmpty();
         assertThat(ClusterIdGuard.findRefusal(silent().state())).isEmpty();
     }

@@ -22,7 +22,7 @@ final class TargetResolverTest {
 
     @Test
     void an_endpoint_names_its_member_although_no_url_has_that_address() throws InterruptedException {
-        scene.member(2, new Member(Scene.id(2), "b", List.of(Scene.peer(9)), List.of(Scene.client(9)), false));
+        scene.member(2, Member.of(Scene.id(2), "b", List.of(Scene.peer(9)), List.of(Scene.client(9)), false));
         assertThat(meant("10.0.1.2")).isEqualTo(Scene.id(2));
 
         scene.silent(2);
@@ -48,8 +48,8 @@ final class TargetResolverTest {
 
     @Test
     void a_left_over_entry_is_not_taken_for_the_member_that_answers_at_its_address() throws InterruptedException {
-        scene.member(2, new Member(Scene.id(2), "b", List.of(Scene.peer(9)), List.of(), false))
-                .member(4, new Member(Scene.id(4), "old", List.of(Scene.peer(2)), List.of(), false))
+        scene.member(2, Member.of(Scene.id(2), "b", List.of(Scene.peer(9)), List.of(), false))
+                .member(4, Member.of(Scene.id(4), "old", List.of(Scene.peer(2)), List.of(), false))
                 .unconfigured(4);
 
         assertThat(meant("10.0.1.2")).isEqualTo(Scene.id(4));

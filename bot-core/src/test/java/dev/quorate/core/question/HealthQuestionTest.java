@@ -50,7 +50,7 @@ class HealthQuestionTest {
                 .host(
                         2,
                         host -> host.symptoms =
-                                Symptoms.NONE.saying(List.of("open /etc/ssl/etcd.key: permission denied")));
+                                Symptoms.NONE.withLastLines(List.of("open /etc/ssl/etcd.key: permission denied")));
 
         assertThat(health(scene.state()).text())
                 .containsSubsequence(
@@ -87,10 +87,10 @@ class HealthQuestionTest {
         var before = Optional.of(new Sighting(Scene.CLUSTER, 41, 51, Scene.AT.minusSeconds(60)));
         var lost = health(Scene.of(3)
                 .revision(1)
-                .snapshot(new Snapshot(Scene.AT, "/state/snapshots/prod-eu/a.db", 20_480, "00", 39))
+                .snapshot(Snapshot.of(Scene.AT, "/state/snapshots/prod-eu/a.db", 20_480, "00", 39))
                 .host(2, host -> host.entries.add("member.quorate-20261122T011140Z"))
                 .state()
-                .with(before));
+                .withBefore(before));
 
         assertThat(lost.verdict()).isEqualTo(Report.Verdict.UNHEALTHY);
         assertThat(lost.text())
@@ -99,14 +99,14 @@ class HealthQuestionTest {
                         "revision was 41 at 02:10 UTC and is 1 now",
                         "a.db (revision 39)",
                         "member.quorate-20261122T011140Z on 10.0.1.2");
-        assertThat(health(Scene.of(3).state().with(before)).verdict()).isEqualTo(Report.Verdict.HEALTHY);
+        assertThat(health(Scene.of(3).state().withBefore(before)).verdict()).isEqualTo(Report.Verdict.HEALTHY);
     }
 
     @Test
     void without_a_quorum_it_says_how_far_each_copy_goes() {
         var scene = Scene.of(3)
                 .at(2, 1)
-                .reading(2, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                .reading(2, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                 .silent(3)
                 .silent(1)
                 .host(1, SceneHost::crashLoops)
@@ -114,7 +114,7 @@ class HealthQuestionTest {
 
         assertThat(health(scene.state()).text()).contains("10.0.1.1 has revision 298, 10.0.1.2 has revision 1\n");
         assertThat(health(scene.at(2, 297)
-                                .reading(2, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                                .reading(2, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                                 .state())
                         .text())
                 .contains("10.0.1.2 has revision 297 (1 lower)\n");
@@ -123,7 +123,7 @@ class HealthQuestionTest {
     @Test
     void a_slow_bots_diagnosis_still_ends_with_the_next_step() {
         var look = timedOut(3).silent(2).host(2, SceneHost::crashLoops).state();
-        var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
+        var seen = look.withExam(look.exam().withLostLately(Duration.ofSeconds(9)));
 
         var report = new DiagnoseQuestion().answer(Optional.empty(), seen, Planner.NONE);
 
@@ -136,7 +136,7 @@ class HealthQuestionTest {
     @Test
     void the_note_on_the_bots_own_slowness_follows_the_clusters_findings() {
         var look = timedOut(3).state();
-        var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
+        var seen = look.withExam(look.exam().withLostLately(Duration.ofSeconds(9)));
 
         assertThat(List.<Question>of(new HealthQuestion(), new DiagnoseQuestion()))
                 .allSatisfy(question -> {
@@ -154,7 +154,7 @@ class HealthQuestionTest {
 
         assertThat(scenes).allSatisfy(scene -> {
             var look = scene.state();
-            var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
+            var seen = look.withExam(look.exam().withLostLately(Duration.ofSeconds(9)));
             assertThat(new DiagnoseQuestion()
                             .answer(Optional.empty(), seen, Planner.NONE)
                             .text())
@@ -171,8 +171,8 @@ class HealthQuestionTest {
         var report = new DiagnoseQuestion()
                 .followUp(
                         Optional.empty(),
-                        look.with(look.exam().slowedBy(stall)),
-                        later.with(later.exam().slowedBy(stall)),
+                        look.withExam(look.exam().withLostLately(stall)),
+                        later.withExam(later.exam().withLostLately(stall)),
                         Planner.NONE);
 
         assertThat(report.orElseThrow().text()).contains("10.0.1.2").doesNotContain("short of CPU");
@@ -202,7 +202,8 @@ class HealthQuestionTest {
         var seen = Scene.of(3).silent(2).host(2, SceneHost::crashLoops).state();
 
         assertThat(health(seen).text()).contains("I have not checked for lost writes.");
-        assertThat(health(seen.with(seen.lineage().with(new Continuity.Same()))).text())
+        assertThat(health(seen.withLineage(seen.lineage().withContinuity(new Continuity.Same())))
+                        .text())
                 .contains("I see no lost writes.");
     }
 
@@ -211,10 +212,10 @@ class HealthQuestionTest {
         var samples = List.of(new Metrics(Scene.AT.minusSeconds(5), Map.of()), new Metrics(Scene.AT, Map.of()));
         var vitals = new HashMap<Url, Vitals>();
         for (var number = 1; number <= members; number++) {
-            vitals.put(Scene.client(number), Vitals.NONE.sampled(samples));
+            vitals.put(Scene.client(number), Vitals.NONE.withSamples(samples));
         }
         var first = Scene.of(3).state();
-        var second = first.with(first.exam().withEndpoints(vitals));
+        var second = first.withExam(first.exam().withEndpoints(vitals));
         var report = new DiagnoseQuestion()
                 .followUp(Optional.empty(), first, second, Planner.NONE)
                 .orElseThrow();

@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Report;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -44,9 +45,11 @@ final class RecentEventsTextTest {
         var points = Stream.of(256, 32, 512, 16)
                 .map(millis -> new Past.Point(Scene.AT.getEpochSecond() - 90, true, false, 1, millis, 1, 1))
                 .toList();
-        var past = new Past(Map.of(Scene.address(2), new Past.Course(points, List.of())), List.of(ELECTION));
+        var past = Past.NONE
+                .withMembers(Map.of(Scene.address(2), new Past.Course(points, List.of(), Optional.empty())))
+                .withEvents(List.of(ELECTION));
         var now = new Ward().seen();
-        var seen = now.with(now.exam().after(past));
+        var seen = now.withExam(now.exam().withPast(past));
 
         assertThat(Report.of(RecentEventsText.of(seen, true)).text())
                 .containsOnlyOnce("fsync")
@@ -59,11 +62,11 @@ final class RecentEventsTextTest {
     /// `wasUp` is what the watch last saw of the second member.
     private static List<String> listEvents(Ward ward, boolean wasUp, int elections) {
         var point = new Past.Point(Scene.AT.getEpochSecond() - 5, wasUp, false, 1, 1, 1, 1);
-        var past = new Past(
-                Map.of(Scene.address(2), new Past.Course(List.of(point), List.of())),
-                Collections.nCopies(elections, ELECTION));
+        var past = Past.NONE
+                .withMembers(Map.of(Scene.address(2), new Past.Course(List.of(point), List.of(), Optional.empty())))
+                .withEvents(Collections.nCopies(elections, ELECTION));
         var seen = ward.seen();
-        return RecentEventsText.of(seen.with(seen.exam().after(past)), true).stream()
+        return RecentEventsText.of(seen.withExam(seen.exam().withPast(past)), true).stream()
                 .map(Report.Row::text)
                 .toList();
     }

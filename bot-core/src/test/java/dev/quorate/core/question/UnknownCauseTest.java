@@ -32,15 +32,13 @@ class UnknownCauseTest {
                                 host.environment.put("ETCD_SNAPSHOT_COUNT", "77");
                             })
                             .state()
-                            .with(new Examination(
-                                    Map.of(
-                                            Scene.address(2),
-                                            new HostExam(List.of(
-                                                    new LogLine(Scene.AT.minusSeconds(9), ERROR),
-                                                    new LogLine(
-                                                            Scene.AT.minusSeconds(5),
-                                                            "{\"level\":\"info\",\"msg\":\"all is calm\"}")))),
-                                    Map.of())),
+                            .withExam(Examination.NONE.withHosts(Map.of(
+                                    Scene.address(2),
+                                    HostExam.ofLog(List.of(
+                                            LogLine.ofEtcd(Scene.AT.minusSeconds(9), ERROR),
+                                            LogLine.ofEtcd(
+                                                    Scene.AT.minusSeconds(5),
+                                                    "{\"level\":\"info\",\"msg\":\"all is calm\"}")))))),
                     Planner.NONE);
 
     @Test
@@ -120,9 +118,11 @@ class UnknownCauseTest {
                                 "server error\",\"error\":\"the member has been permanently removed from the cluster"),
                         IntStream.range(0, 60)
                                 .mapToObj(number -> "stopped TCP streaming connection with remote peer " + number))
-                .map(message -> new LogLine(Scene.AT, "{\"level\":\"warn\",\"msg\":\"" + message + "\"}"))
+                .map(message -> LogLine.ofEtcd(Scene.AT, "{\"level\":\"warn\",\"msg\":\"" + message + "\"}"))
                 .toList();
-        var seen = Scene.of(3).state().with(new Examination(Map.of(Scene.address(2), new HostExam(lines)), Map.of()));
+        var seen = Scene.of(3)
+                .state()
+                .withExam(Examination.NONE.withHosts(Map.of(Scene.address(2), HostExam.ofLog(lines))));
 
         assertThat(new LogsQuestion()
                         .answer(Optional.of(new Target("10.0.1.2")), seen, Planner.NONE)

@@ -131,8 +131,9 @@ final class LineageReaderTest {
                 .silent(1)
                 .host(1, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), BY_HAND)));
 
-        assertThat(ClusterIdGuard.findRefusal(withLog.state().with(lineage))).isEmpty();
-        assertThat(ClusterIdGuard.findRefusal(Scene.of(3).state().with(lineage)))
+        assertThat(ClusterIdGuard.findRefusal(withLog.state().withLineage(lineage)))
+                .isEmpty();
+        assertThat(ClusterIdGuard.findRefusal(Scene.of(3).state().withLineage(lineage)))
                 .map(Refusal::why)
                 .contains("Its endpoints belong to cluster " + FIRST + ", but I expect c.");
     }

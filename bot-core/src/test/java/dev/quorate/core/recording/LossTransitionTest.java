@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -189,7 +190,7 @@ class LossTransitionTest {
     }
 
     private static LostHistory held(LostHistory lost) {
-        return lost.heldBy(HOLDERS);
+        return lost.withHolders(HOLDERS);
     }
 
     private static LostHistory loss(ClusterId id, long had, long lastShared, Instant noticed) {
@@ -206,7 +207,7 @@ class LossTransitionTest {
     private static LostHistory withEvidenceAt(long revision, LostHistory lost) {
         var mark = new HistoryMark(
                 lost.mark().sighting(), 2, Set.of(), evidenceAt(revision), Optional.empty(), V2Store.OFF);
-        return new LostHistory(mark, lost.found(), lost.latest(), lost.sign(), lost.fork(), lost.holders());
+        return lost.withMark(mark);
     }
 
     private static HistoryMark mark(ClusterId id, long revision, Instant at) {
@@ -215,6 +216,6 @@ class LossTransitionTest {
     }
 
     private static KeyEvidence evidenceAt(long revision) {
-        return KeyEvidence.of(new StoredChange("6b", revision, revision));
+        return KeyEvidence.of(new StoredChange("6b", revision, revision, new TreeMap<>()));
     }
 }

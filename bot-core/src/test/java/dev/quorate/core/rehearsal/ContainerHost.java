@@ -65,7 +65,8 @@ class ContainerHost extends ShapedHost {
                                 run.variables(Map.of()),
                                 run.mounts(),
                                 List.of(),
-                                "")));
+                                "",
+                                List.of())));
     }
 
     @Override

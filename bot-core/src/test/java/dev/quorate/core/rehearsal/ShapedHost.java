@@ -100,20 +100,12 @@ class ShapedHost extends SimulatedHost {
     final HostView.Facts facts(boolean withFocus) {
         var usual = super.facts(withFocus || showsSettings());
         var tools = installedVersion.hasEtcdutl() ? usual.tools() : List.of("/usr/bin/etcdctl");
-        return new HostView.Facts(
-                machineId,
-                usual.bootId(),
-                name,
-                usual.skew(),
-                usual.owner(),
-                usual.data(),
-                freeBytes,
-                usual.memberBytes(),
-                hidesVersion() || !showsSettings() ? Optional.empty() : usual.etcdVersion(),
-                tools,
-                usual.symptoms(),
-                tools.stream().collect(Collectors.toMap(tool -> tool, _ -> installedVersion)),
-                usual.dependents());
+        return usual.withMachineId(machineId)
+                .withHostName(name)
+                .withFreeBytes(freeBytes)
+                .withEtcdVersion(hidesVersion() || !showsSettings() ? Optional.empty() : usual.etcdVersion())
+                .withTools(tools)
+                .withToolVersions(tools.stream().collect(Collectors.toMap(tool -> tool, _ -> installedVersion)));
     }
 
     @Override

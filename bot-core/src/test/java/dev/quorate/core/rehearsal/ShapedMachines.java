@@ -1,7 +1,6 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
@@ -74,7 +73,7 @@ public final class ShapedMachines {
 
     private void relist(int number, Url peerUrl, boolean isLearner) {
         var was = world.lastLeaderData.findMember(cluster.memberOn(number)).orElseThrow();
-        var changed = new Member(was.id(), was.name(), List.of(peerUrl), was.clientUrls(), isLearner);
+        var changed = was.withPeerUrls(List.of(peerUrl)).withLearner(isLearner);
         world.raft.commit(world.leader().orElseThrow(), data -> data.putMember(changed));
         world.runUntilStable();
     }

@@ -290,7 +290,7 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
     public synchronized void foundAgainOn(List<Integer> emptied) {
         var old = first.copy(clock.now());
         world.hosts.forEach(Fault.KILL::inject);
-        old.members.forEach(one -> old.putMember(new Member(one.id(), one.name(), one.peerUrls(), List.of(), false)));
+        old.members.forEach(one -> old.putMember(one.withClientUrls(List.of()).withLearner(false)));
         old.newestChange = SimulatedRevision.NONE;
         old.revision = 1;
         // Their election leads to the term that the first cluster had, so Raft cannot tell the two logs apart.

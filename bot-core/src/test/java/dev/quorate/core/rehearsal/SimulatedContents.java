@@ -41,20 +41,13 @@ public final class SimulatedContents {
     private static DatabaseEnd readDatabase(SimulatedMemberData data, Keys keys) {
         var file = data.readDatabase();
         var copy = new SimulatedCopy(data);
-        return new DatabaseEnd(
-                        file.revision(),
-                        file.index(),
-                        keys.findNewest(copy),
-                        file.shared(),
-                        file.learners(),
-                        file.alarms(),
-                        file.growing(),
-                        file.lastWrite(),
-                        file.bytes(),
-                        file.clusterVersion(),
-                        file.reproducible(),
-                        file.members())
-                .withOldest(keys.listOldest(copy), file.compacted());
+        return file.withNewest(keys.findNewest(copy))
+                .withOldest(List.of())
+                .withCompacted(false)
+                .withOwner(Optional.empty())
+                .withLacksLogin(false)
+                .withOldest(keys.listOldest(copy))
+                .withCompacted(file.compacted());
     }
 
     /// Makes one write if there is a leader. `meaning` is told its number before anybody can read it.

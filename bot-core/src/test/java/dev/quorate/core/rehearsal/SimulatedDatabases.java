@@ -132,23 +132,7 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
                 .map(data -> logs.getOrDefault(data, 0L) + fileBytes(view.address()) - EMPTY_FILE_BYTES)
                 .orElse(0L);
         return grown > 0 && view instanceof HostView.Reached(var address, var evidence, var facts)
-                ? new HostView.Reached(
-                        address,
-                        evidence,
-                        new HostView.Facts(
-                                facts.machineId(),
-                                facts.bootId(),
-                                facts.hostName(),
-                                facts.skew(),
-                                facts.owner(),
-                                facts.data(),
-                                facts.freeBytes(),
-                                facts.memberBytes() + grown,
-                                facts.etcdVersion(),
-                                facts.tools(),
-                                facts.symptoms(),
-                                facts.toolVersions(),
-                                facts.dependents()))
+                ? new HostView.Reached(address, evidence, facts.withMemberBytes(facts.memberBytes() + grown))
                 : view;
     }
 

@@ -185,7 +185,7 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
 
     private void fail(SimulatedPod.Run run, String message) {
         if (message.startsWith("panic: ")) {
-            run.log.add(new LogLine(now, message));
+            run.log.add(LogLine.ofEtcd(now, message));
         } else if (message.startsWith("server error: ")) {
             run.log.add(toLine("warn", "server error", message.substring("server error: ".length())));
             run.log.add(toLine("warn", "data-dir used by this member must be removed", ""));
@@ -280,7 +280,7 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
 
     private LogLine toLine(String level, String message, String error) {
         var cause = error.isEmpty() ? "" : ",\"error\":\"" + error + "\"";
-        return new LogLine(
+        return LogLine.ofEtcd(
                 now, "{\"level\":\"" + level + "\",\"ts\":\"" + now + "\",\"msg\":\"" + message + "\"" + cause + "}");
     }
 }

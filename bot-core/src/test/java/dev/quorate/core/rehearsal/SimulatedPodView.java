@@ -1,12 +1,14 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.settings.SettingNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,12 +54,15 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 volume.map(HostView.Facts::freeBytes).orElse(0L),
                 volume.map(HostView.Facts::memberBytes).orElse(0L),
                 set.taggedVersion().filter(_ -> !isHeld()),
-                List.of());
+                List.of(),
+                Symptoms.NONE,
+                Map.of(),
+                DependentUnits.NONE);
     }
 
     /// BusyBox does not report it.
     private static HostView.DataDirectory withoutBirthTime(HostView.DataDirectory data) {
-        return data.at(data.times().map(times -> new DataTimes(times.written(), Optional.empty())));
+        return data.withTimes(data.times().map(times -> new DataTimes(times.written(), Optional.empty())));
     }
 
     /// The last two runs of etcd's own container, a repair's failed start, and the events.
@@ -65,7 +70,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
         var lines = new ArrayList<LogLine>();
         replica.pod.ifPresent(pod -> {
             pod.events.forEach(event -> lines.add(
-                    new LogLine(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message())));
+                    LogLine.parse(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message())));
             if (replica.nodeLost.isEmpty()) {
                 pod.runs.stream().skip(Math.max(0, pod.runs.size() - 2)).forEach(run -> lines.addAll(tail(run, now)));
                 var failed = podFacts().repair().findFailedJoin();
@@ -75,7 +80,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
             }
         });
         if (replica.nodeLost.isPresent()) {
-            lines.add(new LogLine(
+            lines.add(LogLine.parse(
                     now,
                     LogLine.Source.KUBELET,
                     "The log of " + replica.name() + " cannot be read: its node " + replica.node()
@@ -107,7 +112,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 Optional.of(replica.volume()),
                 replica.isClaimDeleted,
                 Optional.of(replica.claimCreated));
-        var repair = new PodRepairFacts(
+        var repair = PodRepairFacts.of(
                 Optional.of(HELPER_IMAGE).filter(_ -> set.hasRepairRole),
                 Optional.of(set.image()),
                 replica.pod.filter(pod -> pod.isHoldSeen).isPresent(),
@@ -127,7 +132,9 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                         .map(pod -> pod.events)
                         .orElse(List.of()),
                 List.of(),
-                repair);
+                repair,
+                Optional.empty(),
+                List.of());
     }
 
     private StatefulSetFacts setFacts() {
@@ -150,7 +157,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 .map(setting -> "--" + SettingNames.toFlag(setting.getKey()) + "=" + setting.getValue());
         var volume = new PodTemplate.Volume(
                 "data", replica.host.installation.dataDirectory(), Optional.of(claimName()), false, false);
-        return new PodTemplate(
+        return PodTemplate.of(
                 SimulatedPodController.CONTAINER,
                 isHeld() ? PodTemplate.HELD_IMAGE : set.image(),
                 Stream.concat(Stream.of("etcd"), flags).toList(),

@@ -133,7 +133,7 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
     public synchronized EndpointView observe(Url endpoint, Duration deadline) {
         var evidence = new Evidence(clock.now(), endpoint.toString(), Duration.ofMillis(1));
         return findClosedWay(endpoint)
-                .<EndpointView>map(why -> new EndpointView.Silent(endpoint, evidence, EndpointView.Silence.TUNNEL, why))
+                .<EndpointView>map(why -> EndpointView.Silent.of(endpoint, evidence, EndpointView.Silence.TUNNEL, why))
                 .orElseGet(() -> super.observe(endpoint, deadline));
     }
 
@@ -172,7 +172,7 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
 
     @Override
     public synchronized Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return findView(host.address()).map(view -> new HostExam(view.log(clock.now())));
+        return findView(host.address()).map(view -> HostExam.ofLog(view.log(clock.now())));
     }
 
     @Override

@@ -39,8 +39,10 @@ final class StaticPodHost extends ContainerHost {
         var mounts = new TreeMap<String, String>();
         folders().forEach(folder -> mounts.put(folder, folder));
         var template = "command: \"" + Container.COMMAND + "\"\n";
-        var pod = new Container("kubelet", image(), arguments(), new TreeMap<>(), mounts, List.of(), template);
-        return Optional.of(hasSecondManifest ? pod.with(List.of(new Container.Rival(SECOND_MANIFEST, true))) : pod);
+        var pod =
+                new Container("kubelet", image(), arguments(), new TreeMap<>(), mounts, List.of(), template, List.of());
+        return Optional.of(
+                hasSecondManifest ? pod.withRivals(List.of(new Container.Rival(SECOND_MANIFEST, true))) : pod);
     }
 
     @Override

@@ -62,9 +62,10 @@ final class RunWordsTest {
 
     @Test
     void a_checkpoint_is_read_as_it_is_said() {
-        var whole = new AuditCheckpoint(412, "9f3c2ab1".repeat(8));
+        var whole = new AuditCheckpoint(412, "9f3c2ab1".repeat(8), "");
         assertThat(whole.toShortText()).isEqualTo("412:" + "9f3c2ab1".repeat(4));
-        assertThat(AuditCheckpoint.parse(whole.toShortText())).contains(new AuditCheckpoint(412, "9f3c2ab1".repeat(4)));
+        assertThat(AuditCheckpoint.parse(whole.toShortText()))
+                .contains(new AuditCheckpoint(412, "9f3c2ab1".repeat(4), ""));
         var ended = new AuditCheckpoint(412, "9f3c2ab1".repeat(8), "77b0e1d2".repeat(8));
         assertThat(AuditCheckpoint.parse(ended.toShortText()))
                 .contains(new AuditCheckpoint(412, "9f3c2ab1".repeat(4), "77b0e1d2".repeat(4)));
@@ -73,6 +74,6 @@ final class RunWordsTest {
         assertThat(AuditCheckpoint.parse("412:" + "a".repeat(65))).isEmpty();
         assertThat(AuditCheckpoint.parse("412:" + "g".repeat(16))).isEmpty();
         assertThat(AuditCheckpoint.parse("a".repeat(32))).isEmpty();
-        assertThat(new AuditCheckpoint(1, "abcd").toShortText()).isEqualTo("1:abcd");
+        assertThat(new AuditCheckpoint(1, "abcd", "").toShortText()).isEqualTo("1:abcd");
     }
 }

@@ -293,9 +293,9 @@ class StateDriftTest {
         var plan = one(new Action.AddLearner(Scene.peer(4)), Scene.of(3));
         var before = Scene.of(3).state().fingerprint();
         var first = Scene.of(3)
-                .member(4, new Member(Scene.id(4), "", List.of(Scene.peer(4), Scene.peer(44)), List.of(), true));
+                .member(4, Member.of(Scene.id(4), "", List.of(Scene.peer(4), Scene.peer(44)), List.of(), true));
         assertThat(kinds(plan, before, first.state().fingerprint())).doesNotContain("member");
-        var longer = Scene.of(3).member(4, new Member(Scene.id(4), "", List.of(Scene.peer(44)), List.of(), true));
+        var longer = Scene.of(3).member(4, Member.of(Scene.id(4), "", List.of(Scene.peer(44)), List.of(), true));
         assertThat(kinds(plan, before, longer.state().fingerprint())).contains("member");
     }
 
@@ -329,7 +329,7 @@ class StateDriftTest {
     }
 
     private static Fingerprint moved(int number) {
-        var moved = new Member(
+        var moved = Member.of(
                 Scene.id(number),
                 "node" + number,
                 List.of(Scene.peer(10 * number + number)),
@@ -347,7 +347,7 @@ class StateDriftTest {
     @Test
     void a_cluster_that_had_no_quorum_may_have_one_after_the_first_start_and_its_hosts_are_as_they_were() {
         var lost = Scene.of(3)
-                .reading(1, new EndpointView.NotCurrent("no quorum"))
+                .reading(1, EndpointView.NotCurrent.of("no quorum"))
                 .silent(2)
                 .silent(3)
                 .state()
@@ -389,7 +389,7 @@ class StateDriftTest {
     void the_quorum_that_a_lone_voter_loses_to_the_voter_added_to_it_is_explained_in_a_disaster_only() {
         var alone = Scene.of(1).state().fingerprint();
         var stalled = Scene.of(1)
-                .reading(1, new EndpointView.NotCurrent("no quorum"))
+                .reading(1, EndpointView.NotCurrent.of("no quorum"))
                 .state()
                 .fingerprint();
         assertThat(StateDrift.findUnexplained(adding(Risk.DISASTER), 1, alone, stalled))

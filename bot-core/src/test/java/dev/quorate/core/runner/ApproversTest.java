@@ -41,8 +41,8 @@ final class ApproversTest {
     private static final Instant NOW = Instant.parse("2026-11-22T02:12:00Z");
     private static final Place SLACK = new Place("slack:C1", "t1");
     private static final Place CONSOLE = new Place("console:ops", "t2");
-    private static final People.Account BOB = new People.Account("slack", "U1");
-    private static final People.Account ALICE = new People.Account("unix", "alice");
+    private static final People.Account BOB = People.Account.ofId("slack", "U1");
+    private static final People.Account ALICE = People.Account.ofId("unix", "alice");
     private static final Refusal CLOSED =
             new Refusal(RefusalCode.UNSPECIFIED, "The vote does not count.", "The account is closed.", "Ask.");
     private static final List<String> ROOMS = List.of("discord:9", "slack:C7", "slack:C8");
@@ -111,7 +111,7 @@ final class ApproversTest {
 
     @Test
     void whoever_is_of_a_chat_that_we_are_not_in_decides_nothing() {
-        var away = new People.Account("discord", "9");
+        var away = People.Account.ofId("discord", "9");
         assertThat(approverCheck().refusalFor(away, SLACK))
                 .map(Refusal::why)
                 .get()
@@ -159,7 +159,7 @@ final class ApproversTest {
 
     @Test
     void an_account_is_all_that_follows_the_name_of_its_chat() {
-        people.put(new People.Account("slack", "T1:U1"), new Person("bob", Set.of("etcd-oncall")));
+        people.put(People.Account.ofId("slack", "T1:U1"), new Person("bob", Set.of("etcd-oncall")));
         assertThat(objection(run(SLACK, yes("slack:T1:U1")))).isEmpty();
         assertThat(objection(run(SLACK, yes("slack")))).get().asString().startsWith("slack, from which bob approved");
     }

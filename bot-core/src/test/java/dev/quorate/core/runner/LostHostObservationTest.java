@@ -339,7 +339,7 @@ final class LostHostObservationTest {
             var view = cluster.observe(endpoint, deadline);
             var waited = new Evidence(time.now(), view.evidence().source(), deadline);
             return view instanceof EndpointView.Silent && endpoint.address().equals(LOST)
-                    ? new EndpointView.Silent(endpoint, waited, silence, "no answer")
+                    ? EndpointView.Silent.of(endpoint, waited, silence, "no answer")
                     : view;
         }
 

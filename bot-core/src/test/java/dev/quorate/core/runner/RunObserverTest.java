@@ -144,7 +144,7 @@ final class RunObserverTest {
                 plan.observedAt(),
                 plan.fingerprint(),
                 plan.start(),
-                List.of(plan.focus().getFirst(), new HostFocus(third, Plans.UNIT, Plans.DATA)),
+                List.of(plan.focus().getFirst(), new HostFocus(third, Plans.UNIT, Plans.DATA, "")),
                 plan.remarks(),
                 steps);
     }

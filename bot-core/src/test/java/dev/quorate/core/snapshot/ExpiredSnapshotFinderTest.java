@@ -39,17 +39,19 @@ final class ExpiredSnapshotFinderTest {
 
     private Snapshot add(long revision, UnaryOperator<Provenance> known) {
         taken++;
-        folder.addFirst(new Snapshot(START.plusSeconds(21_600L * taken), "/" + taken, 1, "sum", revision)
-                .with(known.apply(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(1)))));
+        folder.addFirst(Snapshot.of(START.plusSeconds(21_600L * taken), "/" + taken, 1, "sum", revision)
+                .withProvenance(
+                        known.apply(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(1)))));
         return folder.getFirst();
     }
 
     private static UnaryOperator<Provenance> restored(long keys) {
-        return known -> known.with(new Proof(Proof.Kind.RESTORED, START, "", OptionalLong.of(keys)));
+        return known -> known.provenBy(new Proof(
+                Proof.Kind.RESTORED, START, "", OptionalLong.of(keys), OptionalLong.empty(), OptionalLong.empty()));
     }
 
     private static UnaryOperator<Provenance> counted(long keys, long unleased) {
-        return known -> known.with(new Proof(
+        return known -> known.provenBy(new Proof(
                 Proof.Kind.READ, START, "", OptionalLong.of(keys), OptionalLong.of(unleased), OptionalLong.of(300)));
     }
 
@@ -63,7 +65,8 @@ final class ExpiredSnapshotFinderTest {
     }
 
     private static UnaryOperator<Provenance> found(Proof.Kind kind) {
-        return known -> known.with(new Proof(kind, START, ""));
+        return known -> known.provenBy(
+                new Proof(kind, START, "", OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty()));
     }
 
     private SnapshotCatalog catalog() {
@@ -82,7 +85,7 @@ final class ExpiredSnapshotFinderTest {
         var expired = new ExpiredSnapshotFinder(
                         _ -> true, Snapshot::isScheduled, Set.of(inUse), START.plusSeconds(21_600L * taken))
                 .findExpired(
-                        new ClusterState(
+                        ClusterState.of(
                                 new ClusterName("prod"),
                                 START.plusSeconds(21_600L * taken),
                                 List.of(),
@@ -151,7 +154,7 @@ final class ExpiredSnapshotFinderTest {
     @Test
     void the_last_one_before_a_corrupt_alarm_stays() {
         var good = add(100, restored(10));
-        folder.set(0, add(101, restored(10)).with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT))));
+        folder.set(0, add(101, restored(10)).withAlarms(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT))));
 
         assertThat(held()).extracting(Snapshot::path).containsExactly(good.path());
     }
@@ -279,7 +282,7 @@ final class ExpiredSnapshotFinderTest {
         var restoredAt =
                 new Provenance.History(false, Optional.of(START.plusSeconds(21_600L * taken + 60)), Optional.empty());
         UnaryOperator<Provenance> later =
-                known -> restored(10).apply(known).from(new ClusterId(2)).with(restoredAt);
+                known -> restored(10).apply(known).from(new ClusterId(2)).withHistory(restoredAt);
 
         assertThat(week(step -> 200 + step, later)).containsExactly("/31", "/30", "/3", "/2");
         assertThat(week(step -> 300 + step, later)).containsExactly("/59", "/58", "/3");
@@ -290,7 +293,7 @@ final class ExpiredSnapshotFinderTest {
     }
 
     private ClusterState observe(Instant at) {
-        return new ClusterState(new ClusterName("prod"), at, List.of(), List.of(), folder);
+        return ClusterState.of(new ClusterName("prod"), at, List.of(), List.of(), folder);
     }
 
     private Set<String> findExpired(Instant now, Instant retentionTime, String... inUse) {
@@ -301,8 +304,8 @@ final class ExpiredSnapshotFinderTest {
     private String addOfPlan(Provenance.Maker maker, Provenance.Purpose purpose, long revision) {
         taken++;
         var name = "prod-" + Utc.forFileName(now()) + ".db";
-        folder.addFirst(new Snapshot(now(), "/" + name, 1, "sum", revision)
-                .with(restored(10).apply(Provenance.by(maker).withPurpose(purpose))));
+        folder.addFirst(Snapshot.of(now(), "/" + name, 1, "sum", revision)
+                .withProvenance(restored(10).apply(Provenance.by(maker).withPurpose(purpose))));
         return name;
     }
 
@@ -334,7 +337,9 @@ final class ExpiredSnapshotFinderTest {
         var one = add(
                 50,
                 known -> restored(100).apply(known).from(cluster).withSequence(new Provenance.Sequence("own", taken)));
-        folder.set(0, new Snapshot(one.at().plus(clockError), one.path(), 1, "sum", 50).with(one.provenance()));
+        folder.set(
+                0,
+                Snapshot.of(one.at().plus(clockError), one.path(), 1, "sum", 50).withProvenance(one.provenance()));
     }
 
     @Test
@@ -368,7 +373,7 @@ final class ExpiredSnapshotFinderTest {
         add(10, restored(10));
         var seen = observe(now());
 
-        assertThat(seen.with(seen.exam()).catalog()).isSameAs(seen.catalog());
+        assertThat(seen.withExam(seen.exam()).catalog()).isSameAs(seen.catalog());
         assertThat(seen.withSnapshots(List.of()).catalog().all()).isEmpty();
     }
 

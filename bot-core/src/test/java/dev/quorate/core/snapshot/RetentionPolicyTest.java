@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class RetentionPolicyTest {
     private static Snapshot at(Instant time) {
-        return new Snapshot(time, time.toString(), 1, "", 1);
+        return Snapshot.of(time, time.toString(), 1, "", 1);
     }
 
     @Test

@@ -24,7 +24,7 @@ final class UnloggedChangePollerTest {
     private OptionalInt countSecondsUntilNeed(String file, String version, int authRevision) {
         metrics = "etcd_server_proposals_committed_total 1\netcd_debugging_auth_revision " + authRevision
                 + "\netcd_cluster_version{cluster_version=\"" + version + "\"} 1";
-        var snapshot = new Snapshot(Instant.EPOCH, "src/test/resources/etcd/" + file, 1, "", 1);
+        var snapshot = Snapshot.of(Instant.EPOCH, "src/test/resources/etcd/" + file, 1, "", 1);
         for (var seconds = 0; seconds < 3600; seconds++) {
             if (poller.needsSnapshotAfter(snapshot)) {
                 return OptionalInt.of(seconds);

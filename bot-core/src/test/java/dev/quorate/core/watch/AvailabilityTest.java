@@ -153,11 +153,11 @@ final class AvailabilityTest {
     private static ClusterState withOpenFiles(long open) {
         var seen = silence(new Ward(), Silence.TIMEOUT, 3).seen();
         var process = new HostExam.EtcdProcess(
-                7, HostExam.EtcdProcess.State.RUNNING, Scene.AT, 1L << 20, open, 1024, Optional.empty());
+                7, HostExam.EtcdProcess.State.RUNNING, Scene.AT, 1L << 20, open, 1024, Optional.empty(), 0);
         var exam = seen.exam();
         for (var host : seen.hosts()) {
-            exam = exam.withHost(host.address(), new HostExam(List.of()).with(process));
+            exam = exam.withHost(host.address(), HostExam.ofLog(List.of()).withProcess(Optional.of(process)));
         }
-        return seen.with(exam);
+        return seen.withExam(exam);
     }
 }

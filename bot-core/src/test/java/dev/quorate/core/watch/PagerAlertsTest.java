@@ -19,8 +19,8 @@ final class PagerAlertsTest {
         var cause = "The unit's hook failed: etcdctl --user app:hunter2";
         var opened = new IncidentEvent.Opened("prod", "members", List.of("console:ops"), NOW);
         var incident = Incident.of(new IncidentId("20261122-020000-7f3a91c2"), NOW, opened)
-                .with(NOW, new IncidentEvent.Diagnosed("prod is down", cause, "", cause))
-                .with(NOW, new IncidentEvent.Called("1", Urgency.OUTAGE, List.of("alice")));
+                .append(NOW, new IncidentEvent.Diagnosed("prod is down", cause, "", cause))
+                .append(NOW, new IncidentEvent.Called("1", Urgency.OUTAGE, List.of("alice")));
 
         var alerts = PagerAlerts.toAlerts(List.of(incident), Optional.empty(), NOW.plusSeconds(60));
 

@@ -63,15 +63,6 @@ public interface ChatService {
             Optional<WebPageAddress> page,
             ChatDecorator decorator) {
 
-        public Dependencies(
-                Store store,
-                BiFunction<String, Request, List<String>> approvers,
-                Function<RunProgress, Url> via,
-                Clock clock,
-                Optional<WebPageAddress> page) {
-            this(store, approvers, via, clock, page, ChatDecorator.NONE);
-        }
-
         RemoteChat.Dependencies forChat(String chat) {
             return new RemoteChat.Dependencies(
                     store, request -> approvers.apply(chat, request), via, clock, page, decorator);

@@ -36,8 +36,8 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
         block = block.stream().map(TextEscaper::escapeLine).toList();
     }
 
-    public CheckLine(Level level, String what, String instead) {
-        this(level, what, instead, List.of(), List.of());
+    public static CheckLine of(Level level, String what, String instead) {
+        return new CheckLine(level, what, instead, List.of(), List.of());
     }
 
     /// A finding of `diagnose`. It only warns: what keeps the bot from working has a check of its own.
@@ -57,7 +57,7 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
     /// An old, vulnerable or unknown release only warns, because the bot works with it.
     public static List<CheckLine> ofReleases(ClusterName cluster, List<ReleaseReport> reports) {
         return reports.stream()
-                .map(report -> new CheckLine(
+                .map(report -> CheckLine.of(
                         report.isWarning() ? Level.WARN : Level.OK,
                         "cluster " + cluster + ": " + report.text() + " " + ReleaseReport.KNOWLEDGE,
                         report.advice()))
@@ -65,15 +65,15 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
     }
 
     public static CheckLine ok(String what) {
-        return new CheckLine(Level.OK, what, "");
+        return CheckLine.of(Level.OK, what, "");
     }
 
     public static CheckLine warn(String what, String instead) {
-        return new CheckLine(Level.WARN, what, instead);
+        return CheckLine.of(Level.WARN, what, instead);
     }
 
     public static CheckLine fail(String what, String instead) {
-        return new CheckLine(Level.FAIL, what, instead);
+        return CheckLine.of(Level.FAIL, what, instead);
     }
 
     public CheckLine withPodNames(PodNames names) {

@@ -76,7 +76,7 @@ public final class ClusterDiagnosisCheck {
         observed.put(seen.name(), new OverlapFinder.ObservedCluster(cluster, OverlapFinder.toEntry(cluster, seen)));
         var details = Set.of(Detail.ALL_STORED_DATA, Detail.VITALS);
         var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
-                .with(lineageOf(seen.name()));
+                .withLineage(lineageOf(seen.name()));
         var planner = new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock))
                 .plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var findings = new Advisor(planner, detailed).advise().findings();

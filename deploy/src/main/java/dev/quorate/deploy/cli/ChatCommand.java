@@ -34,7 +34,8 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
             String.class,
             "Send one command, print the answers until it has finished, and exit. `-c -` does that for each line of"
                     + " the standard input, and ends each answer with an empty line. That is the default"
-                    + " if the input is a pipe or a file.");
+                    + " if the input is a pipe or a file.",
+            Optional.empty());
     private static final Option<Boolean> FOLLOW = Option.flag(
             "--follow", "Print all that is said in the room, even if the standard input is a pipe or a file.");
     private static final Option<Boolean> JOURNAL =

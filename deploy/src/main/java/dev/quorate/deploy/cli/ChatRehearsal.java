@@ -95,8 +95,8 @@ final class ChatRehearsal implements AutoCloseable {
     private static Store createStore() {
         var memory = new MemoryAuditRecord()
                 .toStoreNumberedAfter(ThreadLocalRandom.current().nextInt(MIN_OUTBOX_NUMBER, 2 * MIN_OUTBOX_NUMBER));
-        return new Store(memory.auditRecord(), new ButtonlessOutbox(memory.outbox()), memory.inbox())
-                .with(memory.incidents());
+        return Store.of(memory.auditRecord(), new ButtonlessOutbox(memory.outbox()), memory.inbox())
+                .withIncidents(memory.incidents());
     }
 
     /// Prints the report however the rehearsal ends, and returns the exit code.

@@ -82,7 +82,7 @@ public record CheckUpgradeCommand(
             case UpgradeVerdict.AlreadyUpgraded(var versions) ->
                 lines.add(CheckLine.ok(about + "runs " + versions + " already"));
             case UpgradeVerdict.Ready(var found, var next, var unseen) -> {
-                lines.add(new CheckLine(
+                lines.add(CheckLine.of(
                         CheckLine.Level.OK, about + "ready for etcd " + to + ": " + found, String.join(" ", next)));
                 unseen.forEach(one -> lines.add(CheckLine.warn(about + "some settings could not be read", one)));
             }

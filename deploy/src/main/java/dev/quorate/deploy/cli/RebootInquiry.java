@@ -124,7 +124,7 @@ final class RebootInquiry {
             }
         }
         var judged = RebootGate.judge(host, seen);
-        var verdict = doubt.map(judged::with).orElse(judged);
+        var verdict = doubt.map(judged::withReason).orElse(judged);
         var text = new RebootText(allowsUnchecked ? verdict.allowingUnchecked() : verdict, seen);
         var planner =
                 new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock)).plannerForAnswer(cluster, clock, question);

@@ -7,10 +7,12 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
+import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.MemoryPeople;
@@ -103,8 +105,16 @@ final class RehearsalBot implements AutoCloseable {
     static Engine createEngine(RehearsalCluster cluster, Inventory inventory, People people, Store store, Clock clock) {
         var ports = List.of(new ClusterPorts(inventory, cluster, cluster));
         return new Engine(
-                new EngineParts(ports, Runbooks.all(), ApprovalPolicy.defaults(), people, store, clock),
-                new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, POLL_INTERVAL),
+                new EngineParts(
+                        ports,
+                        Runbooks.all(),
+                        ApprovalPolicy.defaults(),
+                        people,
+                        store,
+                        CheckpointRecipients.NOBODY,
+                        clock,
+                        RateLimit.standard()),
+                WatchSettings.of(Map.of(NAME, Set.of(GROUP)), true, POLL_INTERVAL),
                 PagingTargets.OFF);
     }
 
@@ -127,7 +137,8 @@ final class RehearsalBot implements AutoCloseable {
                 Optional.empty(),
                 new SnapshotSource(cluster, cluster.inventory(List.of(ROOM))::endpoints),
                 new SnapshotDirectory(folder),
-                new LocalRestoreTester(folder, new EtcdPrograms(List.of()), clock),
+                new LocalRestoreTester(folder, new EtcdPrograms(List.of()), clock, Path.of("/")),
+                Optional.empty(),
                 Optional.empty());
         engine.attachSnapshots(
                 context -> new SnapshotScheduler(List.of(ports), context, () -> true, clock, Runnable::run));
@@ -164,7 +175,7 @@ final class RehearsalBot implements AutoCloseable {
     }
 
     private static People.Account account(String person) {
-        return new People.Account("unix", person);
+        return People.Account.ofId("unix", person);
     }
 
     @Override

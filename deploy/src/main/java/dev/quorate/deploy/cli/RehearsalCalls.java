@@ -102,7 +102,7 @@ final class RehearsalCalls {
         var error = transientErrors.get(call);
         if (error != null) {
             var level = stillFailing.contains(call) ? CheckLine.Level.FAIL : CheckLine.Level.WARN;
-            return new CheckLine(level, call.label + ": " + error + worked, "").format();
+            return CheckLine.of(level, call.label + ": " + error + worked, "").format();
         }
         if (count > 0) {
             return CheckLine.ok(call.label).format();

@@ -39,7 +39,7 @@ final class RehearsalPeople implements People {
         var people = new HashMap<Account, Person>();
         people.put(SimulatedColleague.ACCOUNT, new Person(SimulatedColleague.ACCOUNT.id(), groups));
         // The approver has no known account until they speak, and a plan is posted only if somebody can approve it.
-        people.put(new Account(SimulatedColleague.ACCOUNT.chat(), "approver"), new Person(firstName, groups));
+        people.put(Account.ofId(SimulatedColleague.ACCOUNT.chat(), "approver"), new Person(firstName, groups));
         speakers.forEach(account -> people.put(account, new Person(nameOf(account), groups)));
         return new MemoryPeople(people);
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// The person who asks for the repair in a rehearsal. They speak from a chat of their own, so the real chat is never
 /// asked about an account that it does not have. The votes that they see are printed.
 final class SimulatedColleague implements ChatPort.Live {
-    static final People.Account ACCOUNT = new People.Account("simulated", "simulated-colleague");
+    static final People.Account ACCOUNT = People.Account.ofId("simulated", "simulated-colleague");
     static final Place PLACE = new Place("simulated:desk", "rehearsal");
 
     private final MessageHandler engine;
@@ -30,7 +30,7 @@ final class SimulatedColleague implements ChatPort.Live {
 
     void sendOnce(String command) {
         if (sentCommands.add(command)) {
-            engine.handle(new IncomingMessage(ACCOUNT, PLACE, command));
+            engine.handle(IncomingMessage.addressed(ACCOUNT, PLACE, command));
         }
     }
 

@@ -74,7 +74,7 @@ record StandaloneClusters(String words, ObservationOptions call, Clock clock, Co
     private int run(ClusterDiscovery.FoundCluster found, Work work) throws InterruptedException {
         try (var ports = OpenPorts.of(found.access(), new HostsWithoutSsh(clock), List.of(), clock, new Redactor())) {
             var connected =
-                    ports.toCluster(new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()));
+                    ports.toCluster(Inventory.of(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()));
             if (found.access().tunnel().isPresent()) {
                 // Opens the connections first. The time of an SSH login must not be mistaken for a silent member.
                 try (var _ = streams.showProgress("connecting through SSH")) {

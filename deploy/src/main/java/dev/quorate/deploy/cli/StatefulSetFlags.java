@@ -16,7 +16,11 @@ final class StatefulSetFlags {
     static final Option<String> STATEFULSET =
             Option.text("--statefulset", "NAME", "The StatefulSet that runs etcd, instead of endpoints.");
     private static final Option<String> NAMESPACE = new Option<>(
-            List.of("-n", "--namespace"), "NAMESPACE", String.class, "Its namespace. Default: the context's.");
+            List.of("-n", "--namespace"),
+            "NAMESPACE",
+            String.class,
+            "Its namespace. Default: the context's.",
+            Optional.empty());
     private static final Option<String> CONTEXT =
             Option.text("--context", "CONTEXT", "A context of the kubeconfig. Default: the current one.");
     private static final Option<Path> KUBECONFIG =

@@ -39,14 +39,15 @@ public final class ConfiguredPeople implements People {
                             account.login().flatMap(this::findOwner).stream().allMatch(person::equals));
         }
         return allowAs
-                ? Optional.ofNullable(byAccount.get(new Account(account.chat(), account.id())))
+                ? Optional.ofNullable(byAccount.get(Account.ofId(account.chat(), account.id())))
                         .or(() -> findByName(account.id()))
                 : Optional.empty();
     }
 
     /// A login that is not listed still counts against somebody of that name, who may have only a chat account here.
     private Optional<Person> findOwner(String login) {
-        return Optional.ofNullable(byAccount.get(new Account(UNIX_CHAT, login))).or(() -> findByName(login));
+        return Optional.ofNullable(byAccount.get(Account.ofId(UNIX_CHAT, login)))
+                .or(() -> findByName(login));
     }
 
     @Override
@@ -70,7 +71,7 @@ public final class ConfiguredPeople implements People {
     /// Resolves a login or a person's name to a login. A word that is both means the login, so the person with that
     /// name must be given by their own login.
     public String resolveLogin(String word) {
-        if (byAccount.containsKey(new Account(UNIX_CHAT, word))) {
+        if (byAccount.containsKey(Account.ofId(UNIX_CHAT, word))) {
             return word;
         }
         var logins = accounts(word).stream().filter(account -> account.chat().equals(UNIX_CHAT));
@@ -78,7 +79,7 @@ public final class ConfiguredPeople implements People {
     }
 
     public boolean hasLogin(String login) {
-        return byAccount.containsKey(new Account(UNIX_CHAT, login));
+        return byAccount.containsKey(Account.ofId(UNIX_CHAT, login));
     }
 
     /// How many people are in at least one of these groups.

@@ -85,7 +85,7 @@ final class PeopleSection {
             throw field.error(
                     "not an account of " + kind.chat() + "; write " + kind.ids().example());
         }
-        var other = byAccount.putIfAbsent(new Account(kind.chat(), id), person);
+        var other = byAccount.putIfAbsent(Account.ofId(kind.chat(), id), person);
         if (other != null) {
             throw field.error("the account " + id + " belongs to " + other.name()
                     + " already; list each account under one person only");

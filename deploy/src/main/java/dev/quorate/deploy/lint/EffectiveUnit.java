@@ -67,7 +67,8 @@ record EffectiveUnit(
                 variables,
                 List.of(Stream.concat(Stream.of("etcd"), run.command().stream()).toList()),
                 startsTakenBack,
-                Optional.of(new Container(run.engine(), run.image(), run.command(), variables, mounts, List.of(), "")));
+                Optional.of(new Container(
+                        run.engine(), run.image(), run.command(), variables, mounts, List.of(), "", List.of())));
     }
 
     /// systemd ignores any word of `Environment=` that is not an assignment.

@@ -90,7 +90,7 @@ public record HostFileLinter(List<LiveCluster> clusters) {
         var first = units.getFirst();
         var parts = units.stream().flatMap(unit -> unit.parts().stream()).toList();
         var label = first.name() + " with " + units.size() + " files";
-        return units.size() == 1 ? first : new SystemdUnit(label, first.name(), parts);
+        return units.size() == 1 ? first : SystemdUnit.of(label, first.name(), parts);
     }
 
     private void checkUnit(SystemdUnit unit, LintReport report) {

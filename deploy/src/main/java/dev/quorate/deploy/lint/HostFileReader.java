@@ -132,9 +132,11 @@ record HostFileReader(Path path) {
         if (unitFile.text().entries().stream().anyMatch(entry -> entry.section().equals("Container"))) {
             return new NonUnitFileReader(path.toString()).readQuadlet(unitFile.text());
         }
-        var unit = new SystemdUnit(path.toString(), unitName(name), List.of(unitFile));
+        var unit = SystemdUnit.of(path.toString(), unitName(name), List.of(unitFile));
         return new ParsedHostFile(
-                List.of(unit), List.of(CheckLine.ok(path + ": " + (unitFile.isDropIn() ? "drop-in" : "unit file"))));
+                List.of(unit),
+                List.of(),
+                List.of(CheckLine.ok(path + ": " + (unitFile.isDropIn() ? "drop-in" : "unit file"))));
     }
 
     /// Takes the unit's name from systemd's drop-in folder. Files in any other folder are grouped by that folder.

@@ -32,7 +32,8 @@ record NonUnitFileReader(String label) {
         var report = new LintReport(label, new ArrayList<>());
         report.ok("etcd's own configuration file");
         var command = new EtcdConfigFile(root, report).command();
-        return Optional.of(new ParsedHostFile(List.of(SystemdUnit.of(label, Map.of(), command)), report.lines()));
+        return Optional.of(
+                new ParsedHostFile(List.of(SystemdUnit.of(label, Map.of(), command)), List.of(), report.lines()));
     }
 
     /// Reads it as the `podman run` that would do the same.
@@ -104,12 +105,15 @@ record NonUnitFileReader(String label) {
         var unitFile = new UnitFile(
                 label, "etcd.service", UnitFile.Directory.ETC, new UnitFileContent(entries, text.faults()));
         return new ParsedHostFile(
-                List.of(new SystemdUnit(label, label, List.of(unitFile))),
+                List.of(SystemdUnit.of(label, label, List.of(unitFile))),
+                List.of(),
                 List.of(CheckLine.ok(label + ": podman quadlet")));
     }
 
     private ParsedHostFile toParsedFile(String kind, Map<String, String> variables, List<String> command) {
         return new ParsedHostFile(
-                List.of(SystemdUnit.of(label, variables, command)), List.of(CheckLine.ok(label + ": " + kind)));
+                List.of(SystemdUnit.of(label, variables, command)),
+                List.of(),
+                List.of(CheckLine.ok(label + ": " + kind)));
     }
 }

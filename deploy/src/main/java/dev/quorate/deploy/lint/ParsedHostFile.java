@@ -5,9 +5,6 @@ import java.util.List;
 
 /// The result of reading a file: the units in it, and the check lines about the file itself.
 record ParsedHostFile(List<SystemdUnit> units, List<EnvironmentFile> environmentFiles, List<CheckLine> lines) {
-    ParsedHostFile(List<SystemdUnit> units, List<CheckLine> lines) {
-        this(units, List.of(), lines);
-    }
 
     ParsedHostFile {
         units = List.copyOf(units);
@@ -16,7 +13,7 @@ record ParsedHostFile(List<SystemdUnit> units, List<EnvironmentFile> environment
     }
 
     static ParsedHostFile failed(CheckLine why) {
-        return new ParsedHostFile(List.of(), List.of(why));
+        return new ParsedHostFile(List.of(), List.of(), List.of(why));
     }
 
     /// Returns the lines about the file itself. A file that has a part in a failure is not called `ok`.

@@ -56,7 +56,7 @@ record ProvisioningConfigReader(String label, JsonNode root) {
             }
         }
         var units = parts.entrySet().stream()
-                .map(entry -> new SystemdUnit(label + ", " + entry.getKey(), entry.getKey(), entry.getValue()))
+                .map(entry -> SystemdUnit.of(label + ", " + entry.getKey(), entry.getKey(), entry.getValue()))
                 .toList();
         return new ParsedHostFile(units, environmentFiles, report.lines());
     }

@@ -20,8 +20,8 @@ record SystemdUnit(
         Map<String, String> variables,
         List<String> command,
         boolean complete) {
-    SystemdUnit(String label, String name, List<UnitFile> parts) {
-        this(label, name, parts, Map.of(), List.of(), false);
+    static SystemdUnit of(String label, String name, List<UnitFile> parts) {
+        return new SystemdUnit(label, name, parts, Map.of(), List.of(), false);
     }
 
     SystemdUnit {

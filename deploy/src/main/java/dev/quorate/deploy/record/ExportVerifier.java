@@ -122,7 +122,7 @@ public final class ExportVerifier {
 
     private static AuditCheckpoint parseCheckpoint(JsonNode json) {
         return new AuditCheckpoint(
-                json.path("position").asLong(), json.path("head").asText());
+                json.path("position").asLong(), json.path("head").asText(), "");
     }
 
     private void readEvent(JsonNode json) {

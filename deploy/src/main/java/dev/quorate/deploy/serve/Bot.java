@@ -6,9 +6,11 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.delivery.StandbyRelay;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.incident.Incident;
+import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.port.ChatPort;
@@ -112,7 +114,8 @@ final class Bot {
                 configuration.people(),
                 kept,
                 connectWitnesses(),
-                clock);
+                clock,
+                RateLimit.standard());
         engine = closeOnStop(new Engine(parts, configuration.watch(), openPaging()));
         site = configuration.page().map(this::createSite);
         site.map(WebSite::signInLinks).ifPresent(engine::connect);
@@ -226,7 +229,12 @@ final class Bot {
             }
         });
         var dependencies = new Dependencies(
-                store.store(), configuration.people()::approvers, engine::chooseEndpoint, clock, configuration.page());
+                store.store(),
+                configuration.people()::approvers,
+                engine::chooseEndpoint,
+                clock,
+                configuration.page(),
+                ChatDecorator.NONE);
         services = chats.attach(
                 configuration.chats().services(),
                 dependencies,

@@ -3,6 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.WebPageAddress;
@@ -11,6 +12,8 @@ import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.ForwardingOutbox;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -103,11 +106,19 @@ final class KeptChats implements AutoCloseable {
         ForwardingOutbox outbox = () -> bot.get().store().outbox();
         var store = first.store();
         return new Dependencies(
-                new Store(new CurrentRecord(bot), outbox, store.inbox(), store.disk(), store.spool()),
+                new Store(
+                        new CurrentRecord(bot),
+                        outbox,
+                        store.inbox(),
+                        store.disk(),
+                        store.spool(),
+                        RevisionStore.NONE,
+                        IncidentRecord.NONE),
                 (chat, request) -> bot.get().approvers().apply(chat, request),
                 run -> bot.get().via().apply(run),
                 first.clock(),
-                first.page());
+                first.page(),
+                ChatDecorator.NONE);
     }
 
     /// Passes messages to this bot from now on, and replaces the outdated connections. Those first hand over the

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.ListenException;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.StandbyChatHandler;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -31,7 +32,12 @@ final class StandbyListener implements AutoCloseable {
                 .toList();
         var endpoints = new EndpointChooser(configuration.inventories());
         var dependencies = new Dependencies(
-                store, configuration.people()::approvers, endpoints::chooseEndpoint, clock, configuration.page());
+                store,
+                configuration.people()::approvers,
+                endpoints::chooseEndpoint,
+                clock,
+                configuration.page(),
+                ChatDecorator.NONE);
         services = new ChatConnectionFactory(configuration.chats().services(), dependencies).createForStandby();
     }
 

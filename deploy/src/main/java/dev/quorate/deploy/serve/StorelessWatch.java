@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.finding.Report;
@@ -8,10 +9,12 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.RevisionStore;
@@ -127,14 +130,27 @@ final class StorelessWatch implements AutoCloseable {
         var clusters =
                 configuration.clusters().stream().map(this::connectReadOnly).toList();
         var engine = new Engine(
-                new EngineParts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
+                new EngineParts(
+                        clusters,
+                        Runbooks.all(),
+                        configuration.policy(),
+                        configuration.people(),
+                        store,
+                        CheckpointRecipients.NOBODY,
+                        clock,
+                        RateLimit.standard()),
                 configuration.watch().withoutStore(),
                 paging.toPaging(configuration.page()).withoutHeartbeat());
         openResources.push(engine);
         var chats = new ArrayList<CriticalOnlyChat>();
         consoles.forEach(console -> chats.add(new CriticalOnlyChat(console.chat(), console::showNotice)));
         var dependencies = new Dependencies(
-                store, configuration.people()::approvers, engine::chooseEndpoint, clock, Optional.empty());
+                store,
+                configuration.people()::approvers,
+                engine::chooseEndpoint,
+                clock,
+                Optional.empty(),
+                ChatDecorator.NONE);
         for (var service : new ChatConnectionFactory(configuration.chats().services(), dependencies)
                 .createForLeader(() -> engine)) {
             openResources.addLast(service);

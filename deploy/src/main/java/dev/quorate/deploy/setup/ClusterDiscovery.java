@@ -170,7 +170,7 @@ public final class ClusterDiscovery {
     /// The folder is a dummy, because discovery saves no snapshot.
     private static EtcdAccess newAccess(
             Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> tunnel) {
-        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new SharedEventLoops(), tunnel);
+        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new SharedEventLoops(), tunnel, Optional::empty);
     }
 
     private EndpointView queryEndpoint(Url url, EtcdAccess access) {

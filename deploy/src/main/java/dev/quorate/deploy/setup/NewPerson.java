@@ -38,7 +38,7 @@ public record NewPerson(String name, List<Account> accounts, List<String> groups
                     || parsed.stream().anyMatch(other -> other.chat().equals(parts[0]))) {
                 throw new SetupException("--accounts takes one account for each chat, as in unix:bob,slack:U024BE7LH.");
             }
-            parsed.add(new Account(parts[0], parts[1]));
+            parsed.add(Account.ofId(parts[0], parts[1]));
         }
         return new NewPerson(
                 SetupWizard.personNameOf(word),

@@ -43,7 +43,7 @@ public record StoredPast(StoreSettings store, Clock clock) {
                     RevisionFiles.inFolder(store.folder()),
                     IncidentRecord.NONE);
             var lineage = new RevisionTracker(readOnly, new LineageReader(audit), clock).readLineage(cluster);
-            return seen.with(seen.exam().beside(runs)).with(lineage.withFoundersIn(seen));
+            return seen.withExam(seen.exam().withRuns(runs)).withLineage(lineage.withFoundersIn(seen));
         }
     }
 
@@ -56,6 +56,16 @@ public record StoredPast(StoreSettings store, Clock clock) {
             case NEEDS_PERSON -> OpenRun.State.HALTED;
         };
         var where = "step " + run.mark().step() + " of " + run.stepCount();
-        return new OpenRun(run.digest().brief(), run.plan().title(), state, where, run.updated(), Set.of(), "");
+        return new OpenRun(
+                run.digest().brief(),
+                run.plan().title(),
+                state,
+                where,
+                run.updated(),
+                Set.of(),
+                "",
+                Set.of(),
+                "",
+                false);
     }
 }

@@ -77,7 +77,8 @@ public record ClusterWiring(
                 cluster.auth().map(this::toLogin),
                 SnapshotWiring.snapshotFolder(folder, cluster),
                 loops,
-                createTunnel(cluster));
+                createTunnel(cluster),
+                Optional::empty);
         if (kubernetes.isPresent()) {
             var pods = kubernetes.get();
             return OpenPorts.of(pods.extend(access), pods.hosts(), List.of(pods), clock, redaction);

@@ -40,7 +40,7 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
     }
 
     public SnapshotPorts createPorts(ReadOnlyCluster reader) throws IOException {
-        var tester = new LocalRestoreTester(restoreTestFolder(), etcdPrograms(), clock);
+        var tester = new LocalRestoreTester(restoreTestFolder(), etcdPrograms(), clock, Path.of("/"));
         var changes = snapshotFolder(store, cluster).resolve(CHANGES_FOLDER);
         var hasChangeLog = cluster.snapshots()
                 .flatMap(settings -> settings.schedule().changeLog())
@@ -119,7 +119,8 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
                         () -> new S3AccessKey(
                                 id,
                                 secret.readAs(SnapshotWiring::requireNotEmpty),
-                                token.isPresent() ? token.get().readAs(SnapshotWiring::requireNotEmpty) : ""));
+                                token.isPresent() ? token.get().readAs(SnapshotWiring::requireNotEmpty) : "",
+                                Optional.empty()));
             case SnapshotSettings.AwsProvider(var by) ->
                 new AwsEnvironment(System.getenv()).credentialSource(by, s3.region());
         };

@@ -73,7 +73,7 @@ final class ConfigYamlParser {
                 throw error("the key " + key + " is here twice, first in line " + first.line() + "; keep one");
             }
             parser.nextToken();
-            keys.put(key, new YamlNode.MappingEntry(keyLine, readNode(depth + 1)));
+            keys.put(key, new YamlNode.MappingEntry(keyLine, readNode(depth + 1), false));
         }
         return new YamlNode.Mapping(line, keys);
     }

@@ -30,7 +30,7 @@ public final class YamlDefaults {
     }
 
     private static YamlNode.MappingEntry merge(YamlNode.MappingEntry own, YamlNode defaultValue) {
-        return new YamlNode.MappingEntry(own.line(), merge(own.value(), defaultValue));
+        return new YamlNode.MappingEntry(own.line(), merge(own.value(), defaultValue), false);
     }
 
     private static YamlNode merge(YamlNode own, YamlNode defaultValue) {

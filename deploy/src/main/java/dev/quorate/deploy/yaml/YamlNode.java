@@ -27,9 +27,5 @@ sealed interface YamlNode {
     /// Holds the key's own line, because its value may start further down.
     ///
     /// - `inherited`: whether it was written under `defaults`
-    record MappingEntry(int line, YamlNode value, boolean inherited) {
-        MappingEntry(int line, YamlNode value) {
-            this(line, value, false);
-        }
-    }
+    record MappingEntry(int line, YamlNode value, boolean inherited) {}
 }

@@ -82,12 +82,12 @@ final class ChannelNight implements AutoCloseable {
     private Engine buildEngine() {
         var people = ChatRoom.PEOPLE.stream()
                 .collect(Collectors.toMap(
-                        name -> new People.Account(chatName, room.idOf(name)), name -> new Person(name, ON_CALL)));
+                        name -> People.Account.ofId(chatName, room.idOf(name)), name -> new Person(name, ON_CALL)));
         var ports = new TestCluster(cluster.inventory(List.of(room.name())), cluster, new TalkativeHosts(cluster));
         return TestBot.builder(clock, store)
                 .clusters(List.of(ports))
                 .people(new MemoryPeople(people))
-                .watch(new WatchSettings(Map.of(NAME, ON_CALL), true, WatchSettings.DEFAULT_INTERVAL))
+                .watch(WatchSettings.of(Map.of(NAME, ON_CALL), true, WatchSettings.DEFAULT_INTERVAL))
                 .withoutRateLimit()
                 .build();
     }

@@ -55,8 +55,8 @@ final class ApprovalStory implements AutoCloseable {
         var people = new HashMap<People.Account, Person>();
         for (var name : FailingService.PEOPLE) {
             var person = new Person(name, Set.of("etcd-oncall"));
-            people.put(new People.Account(chatName, service.idOf(name)), person);
-            people.put(new People.Account("unix", name), person);
+            people.put(People.Account.ofId(chatName, service.idOf(name)), person);
+            people.put(People.Account.ofId("unix", name), person);
         }
         stage = new ForgeryStage(
                 new MemoryPeople(people), Map.of(cluster, List.of(service.room(), ForgeryStage.CONSOLE)));

@@ -55,13 +55,14 @@ final class OtherChatAdviceTest {
     private static ForgeryStage askInSlack(String... withTerminal) {
         var people = new HashMap<People.Account, Person>();
         var groups = Set.of("etcd-oncall");
-        FailingService.PEOPLE.forEach(name -> people.put(new People.Account("slack", name), new Person(name, groups)));
-        List.of(withTerminal).forEach(name -> people.put(new People.Account("unix", name), new Person(name, groups)));
+        FailingService.PEOPLE.forEach(name -> people.put(People.Account.ofId("slack", name), new Person(name, groups)));
+        List.of(withTerminal).forEach(name -> people.put(People.Account.ofId("unix", name), new Person(name, groups)));
         var stage =
                 new ForgeryStage(new MemoryPeople(people), Map.of("prod", List.of("slack:C1", ForgeryStage.CONSOLE)));
         stage.connect(new AwayChat("slack", false));
         stage.engine()
-                .handle(new IncomingMessage(new People.Account("slack", "alice"), new Place("slack:C1", "t"), REQUEST));
+                .handle(IncomingMessage.addressed(
+                        People.Account.ofId("slack", "alice"), new Place("slack:C1", "t"), REQUEST));
         Await.until("a plan", () -> stage.run("prod").isPresent());
         return stage;
     }

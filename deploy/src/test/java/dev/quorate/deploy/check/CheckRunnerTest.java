@@ -205,7 +205,7 @@ final class CheckRunnerTest {
     void each_kind_of_silence_fails_and_leads_to_diagnose() throws InterruptedException {
         var endpoint = ScriptedPorts.endpoint(2);
         for (var kind : Silence.values()) {
-            ports.put(new Silent(endpoint, ScriptedPorts.evidence(endpoint.toString()), kind, "it was silent"));
+            ports.put(Silent.of(endpoint, ScriptedPorts.evidence(endpoint.toString()), kind, "it was silent"));
             assertThat(lines())
                     .filteredOn(line -> line.startsWith("fail"))
                     .singleElement()
@@ -232,7 +232,10 @@ final class CheckRunnerTest {
                 seen.inventory().endpoints(),
                 List.of(),
                 List.of("console:ops"),
-                Optional.of(new ClusterId(0xfeed)));
+                Optional.of(new ClusterId(0xfeed)),
+                Optional.empty(),
+                Optional.empty(),
+                false);
         var connected = ConnectedCluster.of(inventory, seen.etcd(), seen.hosts());
         assertThat(new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
                         .run(_ -> {}, Optional.empty()).stream().map(CheckLine::format))
@@ -249,8 +252,8 @@ final class CheckRunnerTest {
                 .toList();
         var answers = new ClusterId(0xcdf8);
         var other = new ClusterId(0xfeed);
-        var restored = new Lineage(List.of(other, answers), Set.of(other, answers), 0, Set.of());
-        var back = new Lineage(List.of(answers, other), Set.of(other, answers), 0, Set.of());
+        var restored = Lineage.UNKNOWN.withHad(List.of(other, answers)).withOwn(Set.of(other, answers));
+        var back = Lineage.UNKNOWN.withHad(List.of(answers, other)).withOwn(Set.of(other, answers));
         var name = watched.inventory().name();
 
         assertThat(new EndpointCheck(name, Optional.of(other), restored).run(views))
@@ -273,7 +276,7 @@ final class CheckRunnerTest {
         var endpoint = ScriptedPorts.endpoint(1);
         var fine = ScriptedPorts.answered(endpoint, new ClusterId(0xcdf8), new MemberId(1), 3);
         EndpointView lost =
-                new Answered(endpoint, fine.evidence(), fine.status(), new NotCurrent("no leader answers it"));
+                new Answered(endpoint, fine.evidence(), fine.status(), NotCurrent.of("no leader answers it"));
         ports.put(lost);
         assertThat(lines())
                 .contains(
@@ -296,7 +299,7 @@ final class CheckRunnerTest {
 
     @Test
     void a_host_where_somebody_else_runs_etcd_is_a_warning() throws InterruptedException {
-        ports.put(ScriptedPorts.reached(HOST, Duration.ZERO, new HostView.Foreign("kubelet")));
+        ports.put(ScriptedPorts.reached(HOST, Duration.ZERO, new HostView.Foreign("kubelet", Optional.empty())));
         assertThat(lines())
                 .contains("warn  host 10.0.1.2 of prod-eu: login and sudo work, but kubelet manages this etcd and would"
                         + " undo a repair  - replace members of this cluster with the tools of kubelet");

@@ -77,7 +77,15 @@ final class ClusterDiagnosisCheckTest {
 
     private List<String> lines(String name, Optional<Distribution> manager) throws InterruptedException {
         var own = cluster.inventory(List.of());
-        var inventory = new Inventory(new ClusterName(name), own.endpoints(), List.of(), List.of(), own.id(), manager);
+        var inventory = new Inventory(
+                new ClusterName(name),
+                own.endpoints(),
+                List.of(),
+                List.of(),
+                own.id(),
+                manager,
+                Optional.empty(),
+                false);
         return diagnosisCheck.run(ConnectedCluster.of(inventory, cluster, new Hosts())).stream()
                 .map(CheckLine::format)
                 .toList();
@@ -206,45 +214,14 @@ final class ClusterDiagnosisCheckTest {
     }
 
     private static HostView.Facts skewed(HostView.Facts was) {
-        return new HostView.Facts(
-                was.machineId(),
-                was.bootId(),
-                was.hostName(),
-                Duration.ofMillis(-2500),
-                was.owner(),
-                was.data(),
-                was.freeBytes(),
-                was.memberBytes(),
-                was.etcdVersion(),
-                was.tools(),
-                was.symptoms(),
-                was.toolVersions(),
-                was.dependents());
+        return was.withSkew(Duration.ofMillis(-2500));
     }
 
     private static UnaryOperator<HostView.Facts> withUnit(String loadState, String subState, boolean needsReload) {
         return facts -> {
             var was = ((HostView.Unit) facts.owner()).facts();
-            return facts.with(new HostView.UnitFacts(
-                    was.name(),
-                    was.fragmentPath(),
-                    was.user(),
-                    loadState,
-                    was.activeState(),
-                    subState,
-                    was.restart(),
-                    was.restarts(),
-                    needsReload,
-                    was.dropIns(),
-                    was.loadedDropIns(),
-                    was.environment(),
-                    was.environmentFiles(),
-                    was.arguments(),
-                    was.mainPid(),
-                    was.enablement(),
-                    was.configFile(),
-                    was.settingsFiles(),
-                    was.container()));
+            return facts.withOwner(new HostView.Unit(
+                    was.withLoadState(loadState).withSubState(subState).withNeedsReload(needsReload)));
         };
     }
 
@@ -332,7 +309,14 @@ final class ClusterDiagnosisCheckTest {
     void a_member_that_no_endpoint_names_is_one_warning() throws InterruptedException {
         var own = cluster.inventory(List.of());
         var two = new Inventory(
-                own.name(), own.endpoints().subList(0, 2), List.of(), List.of(), own.id(), Optional.empty());
+                own.name(),
+                own.endpoints().subList(0, 2),
+                List.of(),
+                List.of(),
+                own.id(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
 
         assertThat(complaints(two))
                 .filteredOn(line -> line.what().startsWith("cluster"))

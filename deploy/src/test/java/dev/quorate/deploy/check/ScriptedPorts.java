@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Answered;
 import dev.quorate.core.cluster.EndpointView.Current;
@@ -15,7 +16,9 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Action;
@@ -71,7 +74,7 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
 
     ConnectedCluster watch() {
         return ConnectedCluster.of(
-                new Inventory(new ClusterName("prod-eu"), order, List.of(), List.of("console:ops")), this, this);
+                Inventory.of(new ClusterName("prod-eu"), order, List.of(), List.of("console:ops")), this, this);
     }
 
     void put(EndpointView view) {
@@ -95,14 +98,15 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     private static Answered answered(Url endpoint, ClusterId cluster, MemberId member, int members, Version version) {
-        var status = new Status(cluster, member, version, new MemberId(1), 7, 100, 100, 20480, 20480, false);
+        var status =
+                new Status(cluster, member, version, new MemberId(1), 7, 100, 100, 20480, 20480, false, 0, V2Store.OFF);
         return new Answered(
                 endpoint, evidence(endpoint.toString()), status, new Current(100, members(members), List.of()));
     }
 
     private static List<Member> members(int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> new Member(
+                .mapToObj(number -> Member.of(
                         new MemberId(number),
                         "node" + number,
                         List.of(new Url("http", "10.0.1." + number, 2380)),
@@ -125,7 +129,7 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
 
     static HostView reached(Address host, Duration skew, HostView.Owner owner, List<String> tools) {
         var data =
-                new HostView.DataDirectory("/var/lib/etcd2", true, "0700", "etcd", List.of("member"), Optional.empty());
+                HostView.DataDirectory.of("/var/lib/etcd2", true, "0700", "etcd", List.of("member"), Optional.empty());
         return new HostView.Reached(
                 host,
                 evidence(host.value()),
@@ -139,7 +143,10 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
                         9L << 30,
                         0,
                         Optional.empty(),
-                        tools));
+                        tools,
+                        Symptoms.NONE,
+                        Map.of(),
+                        DependentUnits.NONE));
     }
 
     /// `state` turns the unit's sub-state `running` into another.
@@ -160,7 +167,11 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
                 environment,
                 List.of(),
                 List.of("/usr/bin/etcd2"),
-                17));
+                17,
+                "enabled",
+                Optional.empty(),
+                List.of(),
+                Optional.empty()));
     }
 
     @Override

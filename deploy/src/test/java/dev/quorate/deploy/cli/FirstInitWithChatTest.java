@@ -55,9 +55,9 @@ final class FirstInitWithChatTest {
         var configuration = ConfigurationFile.read(folder.file());
         assertThat(configuration.rooms()).containsExactly("console:ops", "slack:C024BE91L");
         assertThat(configuration.people().all()).hasSize(1);
-        assertThat(configuration.people().findByAccount(new Account("slack", "U024BE7LH")))
+        assertThat(configuration.people().findByAccount(Account.ofId("slack", "U024BE7LH")))
                 .isPresent()
-                .isEqualTo(configuration.people().findByAccount(new Account("unix", LOGIN)));
+                .isEqualTo(configuration.people().findByAccount(Account.ofId("unix", LOGIN)));
         assertThat(printed.toString(StandardCharsets.UTF_8))
                 .contains("ok    slack: room C024BE91L", "--add-person NAME --accounts slack:ID");
     }

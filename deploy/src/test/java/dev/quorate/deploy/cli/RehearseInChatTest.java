@@ -360,7 +360,7 @@ final class RehearseInChatTest {
 
         var configuration = ConfigurationFile.read(config);
         assertThat(configuration.rooms()).containsExactly("console:ops", chat + ":" + channel);
-        assertThat(configuration.people().findByAccount(new People.Account(chat, user)))
+        assertThat(configuration.people().findByAccount(People.Account.ofId(chat, user)))
                 .isPresent();
         assertThat(ConfigurationFile.readChatKeys(config, chat))
                 .isEqualTo(ConfigurationFile.readChatKeys(folder.file(), chat));

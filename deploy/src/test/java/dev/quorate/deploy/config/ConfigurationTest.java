@@ -95,15 +95,15 @@ final class ConfigurationTest {
     @Test
     void an_account_on_any_chat_leads_to_the_one_person() {
         var people = read(ConfigurationFolder.WHOLE).people();
-        assertThat(people.findByAccount(new Account("slack", "U024BE7LH"))).isEqualTo(people.findByName("alice"));
-        assertThat(people.findByAccount(new Account("discord", "80351110224678912")))
+        assertThat(people.findByAccount(Account.ofId("slack", "U024BE7LH"))).isEqualTo(people.findByName("alice"));
+        assertThat(people.findByAccount(Account.ofId("discord", "80351110224678912")))
                 .isEqualTo(people.findByName("alice"));
-        assertThat(people.findByAccount(new Account("unix", "alice"))
+        assertThat(people.findByAccount(Account.ofId("unix", "alice"))
                         .orElseThrow()
                         .groups())
                 .containsExactly("etcd-oncall");
-        assertThat(people.findByAccount(new Account("discord", "U024BE7LH"))).isEmpty();
-        assertThat(people.findByAccount(new Account("unix", "mallory"))).isEmpty();
+        assertThat(people.findByAccount(Account.ofId("discord", "U024BE7LH"))).isEmpty();
+        assertThat(people.findByAccount(Account.ofId("unix", "mallory"))).isEmpty();
     }
 
     @Test
@@ -116,7 +116,7 @@ final class ConfigurationTest {
         assertThat(people.resolveLogin("alice.smith")).isEqualTo("asmith");
         assertThat(people.resolveLogin("asmith")).isEqualTo("asmith");
         assertThat(people.resolveLogin("bob")).isEqualTo("bob");
-        assertThat(people.findByAccount(new Account("unix", people.resolveLogin("bob"))))
+        assertThat(people.findByAccount(Account.ofId("unix", people.resolveLogin("bob"))))
                 .isEqualTo(people.findByName("carol"));
         assertThat(people.resolveLogin("robert")).isEqualTo("robert");
         assertThat(people.resolveLogin("mallory")).isEqualTo("mallory");

@@ -6,6 +6,9 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -50,7 +53,16 @@ final class KillableBot {
         this.journal = journal;
         var one = TestBot.approvals(1);
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true, false, false);
-        engine = TestBot.builder(clock, new Store(journal, store.outbox(), store.inbox(), store.disk()))
+        engine = TestBot.builder(
+                        clock,
+                        new Store(
+                                journal,
+                                store.outbox(),
+                                store.inbox(),
+                                store.disk(),
+                                HostOutputSpool.NONE,
+                                RevisionStore.NONE,
+                                IncidentRecord.NONE))
                 .cluster(kept.simulated().inventory(List.of("console:ops")), cluster)
                 .policy(new ApprovalPolicy(
                         Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two), Map.of()))
@@ -121,7 +133,7 @@ final class KillableBot {
     }
 
     private void says(String who, String text) {
-        engine.handle(new IncomingMessage(new Account("unix", who), new Place("console:ops", "t1"), text));
+        engine.handle(IncomingMessage.addressed(Account.ofId("unix", who), new Place("console:ops", "t1"), text));
     }
 
     /// Parks the engine on another thread, as SIGTERM does. Returns once the engine waits for its runs.

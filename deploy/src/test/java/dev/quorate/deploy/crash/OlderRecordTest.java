@@ -94,7 +94,7 @@ final class OlderRecordTest {
         }
 
         void says(String who, String text) {
-            engine.handle(new IncomingMessage(new Account("unix", who), ROOM, text));
+            engine.handle(IncomingMessage.addressed(Account.ofId("unix", who), ROOM, text));
         }
 
         /// Returns when the order has been refused, or the run rests again.

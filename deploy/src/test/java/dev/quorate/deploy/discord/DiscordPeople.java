@@ -81,7 +81,7 @@ enum DiscordPeople implements Speaker {
     static MemoryPeople roster() {
         return new MemoryPeople(Arrays.stream(values())
                 .filter(one -> !one.person.isEmpty())
-                .flatMap(one -> Stream.of(new Account("discord", one.id), new Account("unix", one.person))
+                .flatMap(one -> Stream.of(Account.ofId("discord", one.id), Account.ofId("unix", one.person))
                         .map(account -> Map.entry(account, one.known())))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first)));
     }

@@ -99,8 +99,8 @@ final class DiscordStage implements AutoCloseable {
     private static MemoryPeople roster() {
         var oncall = Set.of("etcd-oncall");
         return new MemoryPeople(Map.of(
-                new Account("discord", ALICE), new dev.quorate.core.approval.Person("alice", oncall),
-                new Account("discord", BOB), new dev.quorate.core.approval.Person("bob", oncall)));
+                Account.ofId("discord", ALICE), new dev.quorate.core.approval.Person("alice", oncall),
+                Account.ofId("discord", BOB), new dev.quorate.core.approval.Person("bob", oncall)));
     }
 
     FakeDiscord discord() {

@@ -58,7 +58,7 @@ public final class ForgeryStage implements AutoCloseable {
     public ForgeryStage(MemoryPeople memoryPeople, Map<String, List<String>> rooms) {
         var memory = new MemoryAuditRecord().toStore();
         outbox = new KeptOutbox(memory.outbox());
-        store = new Store(memory.auditRecord(), outbox, memory.inbox());
+        store = Store.of(memory.auditRecord(), outbox, memory.inbox());
         rooms.keySet().forEach(name -> clusters.put(name, new HeldCluster(cluster(name, clock))));
         var watched = clusters.entrySet().stream()
                 .map(entry -> watched(entry.getValue(), rooms.getOrDefault(entry.getKey(), List.of())))
@@ -115,7 +115,8 @@ public final class ForgeryStage implements AutoCloseable {
 
     /// Types at the console, with the person's name as the login.
     public void says(String person, String text) {
-        engine.handle(new IncomingMessage(new Account("unix", person), new Place(CONSOLE, "said by " + person), text));
+        engine.handle(
+                IncomingMessage.addressed(Account.ofId("unix", person), new Place(CONSOLE, "said by " + person), text));
     }
 
     /// Waits until the run is in this state, and returns the notices shown at the console.

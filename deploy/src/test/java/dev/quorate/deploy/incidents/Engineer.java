@@ -30,6 +30,7 @@ record Engineer(int number) {
     private Stream<Map.Entry<Account, Person>> accounts() {
         var person = new Person("engineer%03d".formatted(number), Set.of("etcd-oncall"));
         return Stream.of(
-                Map.entry(new Account("slack", slack()), person), Map.entry(new Account("discord", discord()), person));
+                Map.entry(Account.ofId("slack", slack()), person),
+                Map.entry(Account.ofId("discord", discord()), person));
     }
 }

@@ -183,7 +183,7 @@ final class HostFileLinterTest {
                 "99-restore.conf",
                 UnitFile.Directory.ETC,
                 UnitFileContent.parse("[Service]\nEnvironment=A=etc\n"));
-        var unit = new SystemdUnit("etcd2", "etcd2.service", List.of(etc, run));
+        var unit = SystemdUnit.of("etcd2", "etcd2.service", List.of(etc, run));
         assertThat(EffectiveUnit.of(unit).environment()).containsEntry("A", "etc");
         var report = new LintReport(unit.label(), new ArrayList<>());
         HostFileLinter.checkOverrides(unit, report);

@@ -64,7 +64,7 @@ final class OwnRenderingTest {
                 .map(dropIn -> new UnitFile(
                         dropIn.name(), dropIn.name(), UnitFile.Directory.ETC, UnitFileContent.parse(dropIn.contents())))
                 .toList();
-        return new SystemdUnit("ours", "etcd-member.service", parts);
+        return SystemdUnit.of("ours", "etcd-member.service", parts);
     }
 
     @Test

@@ -34,7 +34,7 @@ class MattermostTest {
     private final ForgeryStage forgeryStage = new ForgeryStage(
             new MemoryPeople(Stream.of("alice", "bob", "carol")
                     .collect(Collectors.toMap(
-                            name -> new People.Account("mattermost", FakeMattermost.id(name)),
+                            name -> People.Account.ofId("mattermost", FakeMattermost.id(name)),
                             name -> new Person(name, Set.of("etcd-oncall"))))),
             Map.of("prod", List.of("mattermost:" + FakeMattermost.id("ops"))));
     private final MattermostChat chat = new MattermostChat(

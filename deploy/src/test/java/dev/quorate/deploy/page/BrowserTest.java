@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Snapshot;
@@ -153,7 +152,7 @@ final class BrowserTest {
             stage.record(incident, new IncidentEvent.Acknowledged(HOSTILE, HOSTILE, HOSTILE));
             stage.recordPlan(incident, run);
             stage.configure(
-                    new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person(HOSTILE, Set.of()))),
+                    new MemoryPeople(Map.of(People.Account.ofId("unix", "alice"), new Person(HOSTILE, Set.of()))),
                     Optional.empty());
             var typed = URLEncoder.encode(HOSTILE, StandardCharsets.UTF_8);
             check(
@@ -314,10 +313,11 @@ final class BrowserTest {
         var real = view.seen().orElseThrow();
         var at = real.at();
         var endpoints = real.endpoints().stream().map(BrowserTest::hostile).toList();
-        var run = new OpenRun(HOSTILE, HOSTILE, OpenRun.State.HALTED, HOSTILE, at, Set.of(), HOSTILE);
-        var seen = new ClusterState(
-                        real.name(), at, endpoints, real.hosts(), List.of(new Snapshot(at, HOSTILE, 1, HOSTILE, 1)))
-                .with(real.exam().beside(List.of(run)));
+        var run = new OpenRun(
+                HOSTILE, HOSTILE, OpenRun.State.HALTED, HOSTILE, at, Set.of(), HOSTILE, Set.of(), "", false);
+        var seen = ClusterState.of(
+                        real.name(), at, endpoints, real.hosts(), List.of(Snapshot.of(at, HOSTILE, 1, HOSTILE, 1)))
+                .withExam(real.exam().withRuns(List.of(run)));
         var finding = new Code(HOSTILE, Layer.HOST, Severity.CRITICAL)
                 .inCluster(HOSTILE + "`" + HOSTILE + "`")
                 .shownBy(Clue.read(at, HOSTILE))
@@ -326,9 +326,10 @@ final class BrowserTest {
                         new Cure.Command(HOSTILE, new BotCommand(BotCommand.Verb.LOGS, HOSTILE, "")),
                         new Cure.ByHand(HOSTILE, HOSTILE));
         var points = List.of(new Past.Point(at.getEpochSecond(), true, true, Integer.MAX_VALUE, 0, Long.MAX_VALUE, 0));
-        var past = new Past(
-                Map.of(new Address("w".repeat(60) + ".example"), new Past.Course(points, List.of())),
-                List.of(new Past.Event(at, HOSTILE)));
+        var past = Past.NONE
+                .withMembers(Map.of(
+                        new Address("w".repeat(60) + ".example"), new Past.Course(points, List.of(), Optional.empty())))
+                .withEvents(List.of(new Past.Event(at, HOSTILE)));
         return new ClusterStatus(
                 view.inventory(),
                 true,
@@ -343,11 +344,11 @@ final class BrowserTest {
     private static EndpointView hostile(EndpointView view) {
         if (view instanceof EndpointView.Answered(var url, var evidence, var status, EndpointView.Current read)) {
             var members = read.members().stream()
-                    .map(one -> new Member(one.id(), HOSTILE, one.peerUrls(), one.clientUrls(), false))
+                    .map(one -> one.withName(HOSTILE).withLearner(false))
                     .toList();
             return new EndpointView.Answered(
                     url, evidence, status, new EndpointView.Current(read.revision(), members, read.alarms()));
         }
-        return new EndpointView.Silent(view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, HOSTILE);
+        return EndpointView.Silent.of(view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, HOSTILE);
     }
 }

@@ -91,12 +91,15 @@ record Night(PageStage stage, RunId done, RunId running, RunId waiting, RunId qu
                 "step " + run.mark().step() + " of " + run.stepCount(),
                 run.permitted(),
                 Set.of(),
-                "");
+                "",
+                Set.of(),
+                "",
+                false);
         var seen = view.seen().orElseThrow();
         return new ClusterStatus(
                 view.inventory(),
                 true,
-                Optional.of(seen.with(seen.exam().beside(List.of(open)))),
+                Optional.of(seen.withExam(seen.exam().withRuns(List.of(open)))),
                 view.headline(),
                 new Advice(List.of(), Optional.empty(), Optional.empty()),
                 view.past(),
@@ -121,9 +124,11 @@ record Night(PageStage stage, RunId done, RunId running, RunId waiting, RunId qu
                         1_400_000,
                         none));
             }
-            members.put(new Address("10.0.1." + member), new Past.Course(recent, List.of()));
+            members.put(new Address("10.0.1." + member), new Past.Course(recent, List.of(), Optional.empty()));
         }
-        return new Past(members, List.of(new Past.Event(now.minusSeconds(300), "The quorum was lost.")));
+        return Past.NONE
+                .withMembers(members)
+                .withEvents(List.of(new Past.Event(now.minusSeconds(300), "The quorum was lost.")));
     }
 
     /// The second member's disk gets slow, it loses leadership, and then it dies.
@@ -155,11 +160,11 @@ record Night(PageStage stage, RunId done, RunId running, RunId waiting, RunId qu
                         (400L + 14L * member - (hours < 40 ? hours * 5L : hours * 5L - 260)) << 20,
                         0));
             }
-            members.put(new Address("10.0.1." + member), new Past.Course(recent, sizes));
+            members.put(new Address("10.0.1." + member), new Past.Course(recent, sizes, Optional.empty()));
         }
-        return new Past(
-                members,
-                List.of(
+        return Past.NONE
+                .withMembers(members)
+                .withEvents(List.of(
                         new Past.Event(now.minusSeconds(900), "fsync rose on 10.0.1.2."),
                         new Past.Event(now.minusSeconds(600), "The leader changed to 10.0.1.1."),
                         new Past.Event(now.minusSeconds(300), "10.0.1.2 went down.")));

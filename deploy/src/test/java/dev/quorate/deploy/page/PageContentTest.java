@@ -84,7 +84,8 @@ final class PageContentTest {
         var points = List.of(
                 new Past.Point(second - 120, true, false, 5, 5, 100, 100),
                 new Past.Point(second - 60, false, false, none, none, none, none));
-        var past = new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of());
+        var past = Past.NONE.withMembers(
+                Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of(), Optional.empty())));
         stage.show(new ClusterStatus(
                 view.inventory(),
                 true,
@@ -106,16 +107,17 @@ final class PageContentTest {
         var now = stage.clock.now();
         var copies = new ArrayList<Snapshot>();
         for (var days = -1; days < 8; days++) {
-            copies.add(new Snapshot(now.minus(Duration.ofDays(days)), days + ".db", 1, "", 20 - days));
+            copies.add(Snapshot.of(now.minus(Duration.ofDays(days)), days + ".db", 1, "", 20 - days));
         }
-        copies.add(new Snapshot(now.minus(Duration.ofDays(9)), "good.db", 1, "", 5)
-                .with(Provenance.OF_A_PLAN.withKeyCount(new KeyCount(5, 1200)).heldBecause("most keys were deleted")));
-        var schedule = new SnapshotScheduleState(
-                Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", now, copies)), Map.of());
+        copies.add(Snapshot.of(now.minus(Duration.ofDays(9)), "good.db", 1, "", 5)
+                .withProvenance(
+                        Provenance.OF_A_PLAN.withKeyCount(KeyCount.of(5, 1200)).heldBecause("most keys were deleted")));
+        var schedule = SnapshotScheduleState.UNKNOWN.withOffSite(
+                Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", now, copies)));
         stage.show(new ClusterStatus(
                 view.inventory(),
                 false,
-                view.seen().map(seen -> seen.with(schedule)),
+                view.seen().map(seen -> seen.withSchedule(schedule)),
                 view.headline(),
                 view.advice(),
                 Past.NONE,
@@ -185,7 +187,8 @@ final class PageContentTest {
                 new Past.Point(now, true, true, 7, 5, 1_400_000, 0));
         stage.showWithPast(
                 stage.look("prod"),
-                new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of()));
+                Past.NONE.withMembers(
+                        Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of(), Optional.empty()))));
 
         assertThat(alice.get("/clusters/prod?range=odd").body())
                 .contains("peak 900 ms", "<span>2 MiB</span><span>1 MiB</span>");

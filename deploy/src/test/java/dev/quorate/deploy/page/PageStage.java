@@ -106,7 +106,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
                 .clusters(clusters.keySet().stream().map(this::watched).toList())
                 .people(people("alice", "bob", "carol"))
                 .withoutRateLimit()
-                .watch(new WatchSettings(Map.of(), true, WatchSettings.DEFAULT_INTERVAL))
+                .watch(WatchSettings.of(Map.of(), true, WatchSettings.DEFAULT_INTERVAL))
                 .build();
         engine.connect(List.of(chat));
         engine.recover();
@@ -130,7 +130,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
     }
 
     private static People.Account account(String person) {
-        return new People.Account("unix", person);
+        return People.Account.ofId("unix", person);
     }
 
     void configure(People people, Optional<ProxyLogin> proxy) {
@@ -226,7 +226,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
     void twin(ClusterStatus of, String name) {
         var like = of.inventory();
         show(new ClusterStatus(
-                new Inventory(new ClusterName(name), like.endpoints(), like.moreHosts(), like.rooms()),
+                Inventory.of(new ClusterName(name), like.endpoints(), like.moreHosts(), like.rooms()),
                 true,
                 of.seen(),
                 of.headline().replace(like.name().value(), name),
@@ -304,7 +304,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
     }
 
     private void say(String person, String cluster, String text) {
-        engine.handle(new IncomingMessage(
+        engine.handle(IncomingMessage.addressed(
                 account(person), new Place(watched(cluster).inventory().rooms().getFirst(), "t"), text));
     }
 

@@ -46,7 +46,7 @@ final class ManyPeople {
     }
 
     private static Account account(String chat, int number) {
-        return new Account(
+        return Account.ofId(
                 chat,
                 switch (chat) {
                     case "slack" -> "U0TOWN" + (100 + number);

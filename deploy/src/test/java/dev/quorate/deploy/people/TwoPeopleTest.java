@@ -148,12 +148,12 @@ final class TwoPeopleTest {
 
     private static Account account(String text) {
         var words = text.split(":", 2);
-        return new Account(words[0], words[1]);
+        return Account.ofId(words[0], words[1]);
     }
 
     private static void says(Engine engine, Account account, String text) {
         var room = Objects.requireNonNull(ROOMS.get(account.chat()));
-        engine.handle(new IncomingMessage(account, new Place(room, "said by " + account.id()), text));
+        engine.handle(IncomingMessage.addressed(account, new Place(room, "said by " + account.id()), text));
     }
 
     /// Somebody who never votes must approve too, so that no vote begins a run and each is counted by itself.

@@ -42,16 +42,16 @@ final class IncidentExportTest {
         endOfRun = journal.lastCheckpoint();
         var ended = RecordedRun.ASKED.plusSeconds(3600);
         Incident.of(ID, BEGAN, new IncidentEvent.Opened("prod-eu", "members", List.of("console:ops"), BEGAN))
-                .with(
+                .append(
                         BEGAN,
                         new IncidentEvent.Diagnosed(
                                 "prod-eu is degraded.", "Its disk is full.", "Free it.", "a\n" + EVIL))
-                .with(BEGAN, new IncidentEvent.Called("m1", Urgency.CRITICAL, List.of("alice", "bob")))
-                .with(BEGAN.plusSeconds(300), new IncidentEvent.Reminded("m2", List.of("alice", "bob")))
-                .with(BEGAN.plusSeconds(310), new IncidentEvent.Acknowledged("carol", "unix:carol", EVIL))
-                .with(BEGAN.plusSeconds(400), new IncidentEvent.Continued())
-                .with(RecordedRun.ASKED, new IncidentEvent.PlanAsked(RecordedRun.RUN, "7f3a91c2", "replace", "alice"))
-                .with(ended, new IncidentEvent.Closed(ended, "prod-eu is healthy."))
+                .append(BEGAN, new IncidentEvent.Called("m1", Urgency.CRITICAL, List.of("alice", "bob")))
+                .append(BEGAN.plusSeconds(300), new IncidentEvent.Reminded("m2", List.of("alice", "bob")))
+                .append(BEGAN.plusSeconds(310), new IncidentEvent.Acknowledged("carol", "unix:carol", EVIL))
+                .append(BEGAN.plusSeconds(400), new IncidentEvent.Continued())
+                .append(RecordedRun.ASKED, new IncidentEvent.PlanAsked(RecordedRun.RUN, "7f3a91c2", "replace", "alice"))
+                .append(ended, new IncidentEvent.Closed(ended, "prod-eu is healthy."))
                 .entries()
                 .forEach(journal.incidents()::append);
     }
@@ -115,7 +115,7 @@ final class IncidentExportTest {
         assertThat(verified(json(), Optional.empty()))
                 .isEqualTo(new RecordVerification.Intact(journal.lastCheckpoint()));
         assertThat(verified(json(), Optional.of(endOfRun))).isInstanceOf(RecordVerification.Intact.class);
-        assertThat(verified(json(), Optional.of(new AuditCheckpoint(endOfRun.position(), "0".repeat(64)))))
+        assertThat(verified(json(), Optional.of(new AuditCheckpoint(endOfRun.position(), "0".repeat(64), ""))))
                 .isInstanceOf(RecordVerification.Broken.class);
     }
 

@@ -79,7 +79,7 @@ final class RecordedRun {
                 ASKED.minusMillis(340),
                 new Fingerprint(new TreeMap<>(Map.of("cluster", "cdf818194e3a8c32"))),
                 start,
-                List.of(new HostFocus(new Address(host), "etcd2.service", "/var/lib/etcd2")),
+                List.of(new HostFocus(new Address(host), "etcd2.service", "/var/lib/etcd2", "")),
                 Remarks.NONE,
                 List.of(fence(host), remove()));
     }

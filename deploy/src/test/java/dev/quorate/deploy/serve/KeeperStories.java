@@ -18,6 +18,7 @@ import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.EncryptedStorage;
@@ -85,7 +86,15 @@ abstract class KeeperStories {
 
     private void bot(String store) {
         folder = new SnapshotDirectory(home.resolve(store));
-        port = new EtcdApiRouter(new EtcdAccess(Optional.empty(), Optional.empty(), folder.path()), clock);
+        port = new EtcdApiRouter(
+                new EtcdAccess(
+                        Optional.empty(),
+                        Optional.empty(),
+                        folder.path(),
+                        new SharedEventLoops(),
+                        Optional.empty(),
+                        Optional::empty),
+                clock);
         snapshotScheduler = new SnapshotScheduler(
                 List.of(new SnapshotPorts(
                         PROD,
@@ -93,9 +102,9 @@ abstract class KeeperStories {
                                 Duration.ofHours(6), RetentionPolicy.keepLast(2), Optional.empty())),
                         new SnapshotSource(port, () -> List.of(etcd.url())),
                         withDisk(folder),
-                        new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock),
-                        Optional.of(
-                                new EncryptedStorage(new FolderFileStorage(home.resolve("second"), "prod"), keys)))),
+                        new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock, Path.of("/")),
+                        Optional.of(new EncryptedStorage(new FolderFileStorage(home.resolve("second"), "prod"), keys)),
+                        Optional.empty())),
                 new SnapshotScheduler.Context(
                         () -> open, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text)),
                 () -> leads,

@@ -43,7 +43,7 @@ final class LeaderOnlyTest {
     }
 
     private static HostFocus focus() {
-        return new HostFocus(new Address("10.0.1.2"), "etcd2.service", "/var/lib/etcd2");
+        return new HostFocus(new Address("10.0.1.2"), "etcd2.service", "/var/lib/etcd2", "");
     }
 
     @Test

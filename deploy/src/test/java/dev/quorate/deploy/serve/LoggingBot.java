@@ -24,6 +24,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.EncryptedChangeLogStorage;
@@ -82,9 +83,12 @@ final class LoggingBot implements AutoCloseable {
     }
 
     void start() {
-        var etcd = new EtcdApiRouter(new EtcdAccess(Optional.empty(), login, store), clock);
+        var etcd = new EtcdApiRouter(
+                new EtcdAccess(
+                        Optional.empty(), login, store, new SharedEventLoops(), Optional.empty(), Optional::empty),
+                clock);
         var threads = Executors.newCachedThreadPool();
-        var tester = new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock);
+        var tester = new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock, Path.of("/"));
         var ports = new SnapshotPorts(
                 PROD,
                 Optional.of(new SnapshotSchedule(every, RetentionPolicy.keepLast(keep), Optional.of(settings))),

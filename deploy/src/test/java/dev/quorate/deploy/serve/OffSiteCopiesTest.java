@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -99,7 +100,7 @@ final class OffSiteCopiesTest extends KeeperStories {
         }
 
         restart("empty");
-        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(newest().fileName()).isEqualTo(latest);
         restart("store");
         periods(2);

@@ -84,7 +84,7 @@ final class PointInTimeRestoreTest {
         return bot.scheduler()
                 .summarizeChanges(
                         LoggingBot.PROD,
-                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)),
+                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED), Map.of()),
                         bot.clock.now().minusSeconds(3600),
                         bot.clock.now());
     }
@@ -150,7 +150,9 @@ final class PointInTimeRestoreTest {
 
         var history = bot.scheduler()
                 .summarizeHistory(
-                        LoggingBot.PROD, new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)), Interval.ALWAYS);
+                        LoggingBot.PROD,
+                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED), Map.of()),
+                        Interval.ALWAYS);
 
         assertThat(List.of(history.after(), history.last())).containsExactly(compacted, last);
         assertThat(List.of(summarize(), history.summary()))
@@ -163,7 +165,7 @@ final class PointInTimeRestoreTest {
         assertThatThrownBy(() -> bot.scheduler()
                         .summarizeHistory(
                                 LoggingBot.PROD,
-                                new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)),
+                                new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED), Map.of()),
                                 Interval.ALWAYS))
                 .hasMessageContaining("compaction");
     }

@@ -25,6 +25,7 @@ import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,8 +68,15 @@ final class RandomKeyRestoresTest {
         var seed = first;
 
         try (var etcd = new OneEtcd(home.resolve("etcd"), "--max-txn-ops=12");
-                var port =
-                        new EtcdApiRouter(new EtcdAccess(Optional.empty(), Optional.empty(), home), new SystemClock());
+                var port = new EtcdApiRouter(
+                        new EtcdAccess(
+                                Optional.empty(),
+                                Optional.empty(),
+                                home,
+                                new SharedEventLoops(),
+                                Optional.empty(),
+                                Optional::empty),
+                        new SystemClock());
                 var writer = port.openKeyWriter(etcd.url(), Await.DEADLINE);
                 var client = new ModelClient(etcd.url())) {
             do {

@@ -103,7 +103,7 @@ final class RestoreFromS3Test {
     }
 
     private FileStorage openFolder(String folder, boolean isPathStyle) {
-        var key = new S3AccessKey(S3Server.KEY_ID, S3Server.SECRET, "");
+        var key = new S3AccessKey(S3Server.KEY_ID, S3Server.SECRET, "", Optional.empty());
         var credentials = new S3Credentials(() -> new CredentialSource.Stored("the test", () -> key));
         var server = isPathStyle ? s3.url() : s3.urlOf("backups");
         return new S3FileStorage(
@@ -118,7 +118,7 @@ final class RestoreFromS3Test {
         var _ = bot.scheduler()
                 .summarizeChanges(
                         LoggingBot.PROD,
-                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED)),
+                        new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.DELETED), Map.of()),
                         bot.clock.now().minusSeconds(3600),
                         bot.clock.now());
         bot.awaitCopies();

@@ -8,6 +8,7 @@ import dev.quorate.core.testing.KubernetesValues;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -142,7 +143,8 @@ final class RestoreKeysTest extends ServedKeysFixture {
     void a_bot_that_has_lost_the_lead_sends_no_transaction() throws Exception {
         startEtcd();
         var written = put("/shop/", 1);
-        var access = new EtcdAccess(Optional.empty(), Optional.empty(), home);
+        var access = new EtcdAccess(
+                Optional.empty(), Optional.empty(), home, new SharedEventLoops(), Optional.empty(), Optional::empty);
 
         try (var port = new EtcdApiRouter(access, new SystemClock());
                 var writer = new LeaderOnlyEtcd(port, () -> false).openKeyWriter(etcd.url(), Await.DEADLINE)) {

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Gives a view of the rehearsal cluster what a real one has too: certificates, proven snapshots and a change log.
@@ -45,11 +46,17 @@ final class RichViews {
     /// The proof is 5 s younger than the snapshot.
     static Snapshot snapshot(long second, Proof.Kind proof) {
         var at = Instant.ofEpochSecond(second);
-        return new Snapshot(at, "/s/" + second, 1, "", 1)
-                .with(Provenance.OF_A_PLAN
+        return Snapshot.of(at, "/s/" + second, 1, "", 1)
+                .withProvenance(Provenance.OF_A_PLAN
                         .copiedTo("/mnt")
-                        .withKeyCount(new KeyCount(1, 40))
-                        .with(new Proof(proof, at.plusSeconds(5), "")));
+                        .withKeyCount(KeyCount.of(1, 40))
+                        .provenBy(new Proof(
+                                proof,
+                                at.plusSeconds(5),
+                                "",
+                                OptionalLong.empty(),
+                                OptionalLong.empty(),
+                                OptionalLong.empty())));
     }
 
     static ClusterStatus of(ClusterStatus view, String name, CertificateChain shown, List<Snapshot> snapshots) {
@@ -59,15 +66,18 @@ final class RichViews {
                 Optional.of(new Credentials.Pem("/ca.pem", Optional.of(certificate("ca")))),
                 Optional.empty(),
                 Optional.empty());
-        vitals.replaceAll((url, read) -> new Vitals(
-                authority, new Contact.Tls(url.host(), shown, List.of(), false), read.denial(), read.samples()));
+        vitals.replaceAll((url, read) -> Vitals.NONE
+                .withCredentials(authority)
+                .withClientPort(new Contact.Tls(url.host(), shown, List.of(), false))
+                .withDenial(read.denial())
+                .withSamples(read.samples()));
         var named = new ClusterName(name);
         return new ClusterStatus(
-                new Inventory(named, view.inventory().endpoints(), List.of(), List.of()),
+                Inventory.of(named, view.inventory().endpoints(), List.of(), List.of()),
                 true,
-                Optional.of(new ClusterState(named, seen.at(), seen.endpoints(), List.of(), snapshots)
-                        .with(new Examination(Map.of(), vitals))
-                        .with(SnapshotScheduleState.UNKNOWN.with(changeLog(snapshots.getLast())))),
+                Optional.of(ClusterState.of(named, seen.at(), seen.endpoints(), List.of(), snapshots)
+                        .withExam(Examination.NONE.withEndpoints(vitals))
+                        .withSchedule(SnapshotScheduleState.UNKNOWN.withChangeLog(changeLog(snapshots.getLast())))),
                 view.headline(),
                 view.advice(),
                 view.past(),

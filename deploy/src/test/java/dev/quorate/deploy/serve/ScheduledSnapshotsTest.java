@@ -73,7 +73,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     void a_hash_that_differs_from_the_members_is_damage() throws Exception {
         round.run();
         var hash = newest().provenance().hash().orElseThrow();
-        folder.writeMetadata(newest().with(Provenance.OF_A_PLAN.scheduled(
+        folder.writeMetadata(newest().withProvenance(Provenance.OF_A_PLAN.scheduled(
                 Optional.of(new DataHash.Hashed(hash.revision(), hash.compactRevision(), hash.hash() + 1)))));
         programs = OneEtcd.programs();
         restart("store");
@@ -134,16 +134,16 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                 Path.of(spoiled.path()), FileTime.from(Instant.now().plusSeconds(5)));
         after(Duration.ofMinutes(1));
         after(Duration.ofMinutes(1));
-        assertThat(Findings.detect(new ClusterState(
+        assertThat(Findings.detect(ClusterState.of(
                                 PROD,
                                 clock.now(),
                                 List.of(port.observe(etcd.url(), Await.DEADLINE)),
                                 List.of(),
                                 port.listSnapshots())
-                        .with(snapshotScheduler.scheduleState(PROD))))
+                        .withSchedule(snapshotScheduler.scheduleState(PROD))))
                 .anyMatch(finding -> finding.code().id().equals("snapshot-damaged"));
 
-        assertThat(obtain(spoiled.fileName())).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain(spoiled.fileName())).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(port.isIntact(spoiled)).isTrue();
         after(Duration.ofMinutes(1));
 
@@ -232,10 +232,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         var names = folder.snapshots().stream().map(Snapshot::fileName).toList();
 
         restart("empty");
-        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(port.listSnapshots()).extracting(Snapshot::fileName).containsExactly(furthest);
 
-        assertThat(obtain(names.get(1))).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain(names.get(1))).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(port.listSnapshots()).hasSize(2).allMatch(port::isIntact);
         assertThat(((SnapshotProvider.Failed) obtain("../store/" + furthest))
                         .refusal()
@@ -250,7 +250,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         periods(3);
 
         assertThat(catalog().bestToRestore().map(Snapshot::fileName)).contains(before);
-        assertThat(obtain(before)).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain(before)).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(folder.snapshots().getLast().provenance().held()).contains("the number of keys fell from 20 to 1");
         assertThat(room).hasSize(1);
     }
@@ -293,7 +293,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         assertThat(((SnapshotProvider.Failed) obtain("latest")).refusal().instead())
                 .contains(older);
-        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(newest().fileName()).isEqualTo(older);
     }
 
@@ -303,7 +303,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         etcd.ctl("snapshot", "save", file.toString());
         Files.write(folder.path().resolve("cut.db"), Arrays.copyOf(Files.readAllBytes(file), 8192));
 
-        assertThat(obtain("nightly.db")).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(obtain("nightly.db")).isEqualTo(new SnapshotProvider.Ready(List.of(), Optional.empty()));
         assertThat(((SnapshotProvider.Failed) obtain("cut.db")).refusal().why()).contains("its own checksum");
         assertThat(port.listSnapshots()).singleElement().matches(one -> one.revision() == 2 && port.isIntact(one));
     }
@@ -376,7 +376,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                 new ClusterId(1),
                 "3.4.23",
                 clock.now(),
-                Fingerprint.of(new ClusterState(PROD, clock.now(), List.of(), List.of(), List.of())),
+                Fingerprint.of(ClusterState.of(PROD, clock.now(), List.of(), List.of(), List.of())),
                 new Arithmetic(List.of()),
                 List.of(),
                 Remarks.NONE,

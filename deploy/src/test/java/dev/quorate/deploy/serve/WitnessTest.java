@@ -61,7 +61,7 @@ final class WitnessTest {
             assertThat(parts.group(2)).isEqualTo(journal.runs().getFirst().value());
             assertThat(journal.verify(AuditCheckpoint.parse(parts.group(1))))
                     .isInstanceOf(RecordVerification.Intact.class);
-            assertThat(journal.verify(Optional.of(new AuditCheckpoint(2, "0".repeat(32)))))
+            assertThat(journal.verify(Optional.of(new AuditCheckpoint(2, "0".repeat(32), ""))))
                     .isNotInstanceOf(RecordVerification.Intact.class);
         }
     }

@@ -53,7 +53,7 @@ final class ChatAdderTest {
         assertThat(read.inventories())
                 .extracting(cluster -> cluster.rooms())
                 .containsExactly(List.of("console:ops"), List.of("console:ops", ROOM));
-        assertThat(read.people().accounts("dana.smith")).contains(new Account("mattermost", USER));
+        assertThat(read.people().accounts("dana.smith")).contains(Account.ofId("mattermost", USER));
         assertThat(read.chats().console().orElseThrow().sharedSocket()).isEmpty();
         var copy = read.chats().services().getFirst().secrets().getFirst().path();
         assertThat(copy).hasParent(folder.folder()).hasContent("secret");

@@ -14,6 +14,7 @@ import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.runbooks.night.Nights;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -103,7 +104,8 @@ final class SetupWizardTest {
                 List.of(new Url("http", "127.0.0.1", 2379)),
                 new ClusterId(0x1234),
                 version,
-                new EtcdAccess(Optional.empty(), login, folder));
+                new EtcdAccess(
+                        Optional.empty(), login, folder, new SharedEventLoops(), Optional.empty(), Optional::empty));
     }
 
     @Test

@@ -71,7 +71,7 @@ enum SlackPeople implements Speaker {
     static MemoryPeople roster() {
         return new MemoryPeople(Arrays.stream(values())
                 .filter(one -> !one.person.isEmpty())
-                .flatMap(one -> Stream.of(new Account("slack", one.id), new Account("unix", one.person))
+                .flatMap(one -> Stream.of(Account.ofId("slack", one.id), Account.ofId("unix", one.person))
                         .map(account -> Map.entry(account, one.known())))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first)));
     }

@@ -123,9 +123,9 @@ final class WatchStoryTest {
         return TestBot.builder(clock, store)
                 .cluster(cluster.inventory(List.of("slack:" + ROOM)), cluster)
                 .people(new MemoryPeople(Map.of(
-                        new People.Account("slack", SlackPeople.ALICE.id()), new Person("alice", onCall),
-                        new People.Account("slack", SlackPeople.BOB.id()), new Person("bob", onCall))))
-                .watch(new WatchSettings(Map.of(NAME, onCall), true, WatchSettings.DEFAULT_INTERVAL))
+                        People.Account.ofId("slack", SlackPeople.ALICE.id()), new Person("alice", onCall),
+                        People.Account.ofId("slack", SlackPeople.BOB.id()), new Person("bob", onCall))))
+                .watch(WatchSettings.of(Map.of(NAME, onCall), true, WatchSettings.DEFAULT_INTERVAL))
                 .build();
     }
 

@@ -196,7 +196,7 @@ final class PlanScriptTest {
 
     private RecordedCluster saveSnapshot(RecordedCluster cluster, String copied) throws IOException {
         Files.writeString(folder.resolve("one.db"), copied);
-        cluster.etcd.keep(new Snapshot(
+        cluster.etcd.keep(Snapshot.of(
                 cluster.api.recordedAt().minusSeconds(60), "/my snapshots/one.db", 3, Fingerprint.sha256("100"), 100));
         return cluster;
     }

@@ -245,7 +245,14 @@ final class PodActionsTest {
         var variables = new TreeMap<>(Map.of("A", "1", "B", "2"));
         assertThat(api.held()
                         .act(new PodAction.StartInPod(
-                                TARGET, "join-1", "etcd:usual", peerUrl(), variables, List.of("--flag"), true)))
+                                TARGET,
+                                "join-1",
+                                "etcd:usual",
+                                peerUrl(),
+                                variables,
+                                List.of("--flag"),
+                                true,
+                                List.of())))
                 .isEqualTo(DONE);
 
         var join = api.patches.getLast().at("/spec/ephemeralContainers/0");

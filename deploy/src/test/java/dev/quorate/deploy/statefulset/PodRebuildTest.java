@@ -201,9 +201,10 @@ final class PodRebuildTest {
         var now = cluster.api.recordedAt();
         var known = Provenance.OF_A_PLAN.from(ScriptedEtcd.CLUSTER);
         cluster.etcd.keep(
-                new Snapshot(now.minus(Duration.ofHours(1)), "/after.db", 1 << 20, SHA256, 200).with(known),
-                new Snapshot(now.minus(Duration.ofHours(3)), "/before.db", 1 << 20, SHA256, 100)
-                        .with(known.heldBeforeBreak("the cluster lost data")));
+                Snapshot.of(now.minus(Duration.ofHours(1)), "/after.db", 1 << 20, SHA256, 200)
+                        .withProvenance(known),
+                Snapshot.of(now.minus(Duration.ofHours(3)), "/before.db", 1 << 20, SHA256, 100)
+                        .withProvenance(known.heldBeforeBreak("the cluster lost data")));
 
         assertThat(cluster.adviseAfter(RESTORE).text())
                 .containsSubsequence("could mean two things", "from before.db", "from after.db")
@@ -215,7 +216,7 @@ final class PodRebuildTest {
     void printsNoRestoreOfAnEarlierSnapshotForAMomentThatIsNotReplayed() {
         var cluster = new RecordedCluster("healthy");
         var at = cluster.api.recordedAt().minus(Duration.ofHours(3));
-        cluster.logChangesSince(new Snapshot(at, "/base.db", 1 << 20, SHA256, 100));
+        cluster.logChangesSince(Snapshot.of(at, "/base.db", 1 << 20, SHA256, 100));
 
         assertThat(cluster.refuse("restore cluster from 300").text())
                 .contains("Ask `restore cluster from 300`")
@@ -339,7 +340,7 @@ final class PodRebuildTest {
 
     private static RecordedCluster saveSnapshot(RecordedCluster cluster) {
         var at = cluster.api.recordedAt().minus(Duration.ofHours(3));
-        cluster.etcd.keep(new Snapshot(at, "/my snapshots/one.db", 1 << 20, SHA256, 100));
+        cluster.etcd.keep(Snapshot.of(at, "/my snapshots/one.db", 1 << 20, SHA256, 100));
         return cluster;
     }
 }

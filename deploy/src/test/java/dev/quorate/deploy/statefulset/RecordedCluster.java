@@ -211,7 +211,7 @@ public final class RecordedCluster {
 
     /// The bot has last seen this pod serve from that node or volume.
     RecordedCluster rememberPlace(String pod, String place) {
-        trail = new DataTrail(Map.of(RecordedKubernetes.addressOf(pod), place), Optional.empty(), Optional.empty());
+        trail = DataTrail.NONE.withFolders(Map.of(RecordedKubernetes.addressOf(pod), place));
         return this;
     }
 
@@ -283,7 +283,7 @@ public final class RecordedCluster {
 
     private ClusterReader connect() {
         var endpoints = pods.stream().map(ScriptedEtcd::endpointOf).toList();
-        var inventory = new Inventory(new ClusterName("store"), endpoints, List.of(), List.of());
+        var inventory = Inventory.of(new ClusterName("store"), endpoints, List.of(), List.of());
         var hosts = new PodHosts(
                 api, repairs, RecordedKubernetes.SET, Optional.empty(), Optional.empty(), clock, new Redactor());
         return new ReadOnlyCluster(inventory, etcd, hosts);
@@ -296,9 +296,9 @@ public final class RecordedCluster {
                             reader,
                             new Purpose.ForAnswer(
                                     List.of(),
-                                    seen -> seen.with(before)
-                                            .with(seen.lineage().with(trail))
-                                            .with(seen.schedule().with(changeLog))),
+                                    seen -> seen.withBefore(before)
+                                            .withLineage(seen.lineage().withTrail(trail))
+                                            .withSchedule(seen.schedule().withChangeLog(changeLog))),
                             details);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

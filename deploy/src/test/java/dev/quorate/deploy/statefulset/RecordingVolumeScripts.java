@@ -50,7 +50,7 @@ final class RecordingVolumeScripts implements VolumeScripts {
 
     @Override
     public Look look(ContainerShell shell, String dataDirectory, Duration deadline) {
-        var data = new HostView.DataDirectory(dataDirectory, true, "700", "1001", List.of("member"), Optional.empty());
+        var data = HostView.DataDirectory.of(dataDirectory, true, "700", "1001", List.of("member"), Optional.empty());
         return note("look", shell, isBroken ? new NotSeen("it has no sh") : new Seen(data, 7, 3));
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
@@ -75,12 +76,12 @@ final class ScriptedEtcd implements SnapshotReader {
 
     void loseNames() {
         PODS.forEach(pod -> silences.put(pod, EndpointView.Silence.OTHER));
-        vitals = new Vitals(Credentials.NONE, new Contact.Unresolved("etcd-0.etcd"), Optional.empty(), List.of());
+        vitals = Vitals.NONE.withClientPort(new Contact.Unresolved("etcd-0.etcd"));
     }
 
     void logInAs(String user) {
         var own = new Credentials(Optional.empty(), Optional.empty(), Optional.of(user));
-        vitals = new Vitals(own, Vitals.NONE.clientPort(), Optional.empty(), List.of());
+        vitals = Vitals.NONE.withCredentials(own).withClientPort(Vitals.NONE.clientPort());
     }
 
     void start(String pod) {
@@ -93,13 +94,13 @@ final class ScriptedEtcd implements SnapshotReader {
 
     void list(String pod, boolean isLearner) {
         var peer = new Url("https", endpointOf(pod).host(), 2380);
-        members.put(pod, new Member(idOf(pod), pod, List.of(peer), List.of(endpointOf(pod)), isLearner));
+        members.put(pod, Member.of(idOf(pod), pod, List.of(peer), List.of(endpointOf(pod)), isLearner));
     }
 
     void listAt(String pod, String peerHost) {
         members.put(
                 pod,
-                new Member(idOf(pod), pod, List.of(new Url("https", peerHost, 2380)), List.of(endpointOf(pod)), false));
+                Member.of(idOf(pod), pod, List.of(new Url("https", peerHost, 2380)), List.of(endpointOf(pod)), false));
     }
 
     void run(Version release) {
@@ -130,7 +131,7 @@ final class ScriptedEtcd implements SnapshotReader {
         var evidence = new Evidence(clock.now(), endpoint.brief(), Duration.ZERO);
         var silence = silences.get(pod);
         if (silence != null) {
-            return new EndpointView.Silent(endpoint, evidence, silence, "the connection fails");
+            return EndpointView.Silent.of(endpoint, evidence, silence, "the connection fails");
         }
         var listed = List.copyOf(members.values());
         var voters =
@@ -139,7 +140,18 @@ final class ScriptedEtcd implements SnapshotReader {
         var leader = 2 * voting.size() > voters.size() ? idOf(voting.getFirst()) : MemberId.NOBODY;
         var isLearner = !voters.contains(pod);
         var status = new EndpointView.Status(
-                CLUSTER, idOf(pod), version, leader, 2, 600, 600, 2 * usedBytes, usedBytes, isLearner, REVISION);
+                CLUSTER,
+                idOf(pod),
+                version,
+                leader,
+                2,
+                600,
+                600,
+                2 * usedBytes,
+                usedBytes,
+                isLearner,
+                REVISION,
+                V2Store.OFF);
         return new EndpointView.Answered(
                 endpoint,
                 evidence,
@@ -191,7 +203,7 @@ final class ScriptedEtcd implements SnapshotReader {
         }
         var known = members.keySet().stream().map(ScriptedEtcd::idOf).collect(Collectors.toSet());
         var running = members.keySet().stream().filter(this::isRunning).map(ScriptedEtcd::idOf);
-        return vitals.holding(
+        return vitals.withContents(
                 Contents.UNKNOWN.withFollowers(new Contents.Followers(known, running.collect(Collectors.toSet()))));
     }
 

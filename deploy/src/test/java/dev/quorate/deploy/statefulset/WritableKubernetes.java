@@ -36,7 +36,7 @@ public final class WritableKubernetes implements KubernetesWriter {
     static final Address HOST = RecordedKubernetes.addressOf("etcd-1");
     static final String HELPER = "quorate-helper-1";
     static final PodTarget TARGET = new PodTarget(HOST, "store", "etcd-1", "etcd", HELPER);
-    static final HostFocus FOCUS = new HostFocus(HOST, HELPER, "/var/lib/etcd/data");
+    static final HostFocus FOCUS = new HostFocus(HOST, HELPER, "/var/lib/etcd/data", "");
     static final String IMAGE = "localhost/etcd:v3.6.17";
     static final Duration DEADLINE = Duration.ofSeconds(30);
     static final String POD = "pod-etcd-1";
@@ -102,7 +102,8 @@ public final class WritableKubernetes implements KubernetesWriter {
                 peerUrl(),
                 new TreeMap<>(),
                 List.of("--initial-cluster-state=existing"),
-                false);
+                false,
+                List.of());
     }
 
     /// The helper runs, and nothing counts as sent.

@@ -44,23 +44,7 @@ final class DockerCluster {
                 && unit.container().isPresent())) {
             return view;
         }
-        return new HostView.Reached(
-                address,
-                evidence,
-                new HostView.Facts(
-                        facts.machineId(),
-                        facts.bootId(),
-                        facts.hostName(),
-                        facts.skew(),
-                        new HostView.Unit(withPassword(unit)),
-                        facts.data(),
-                        facts.freeBytes(),
-                        facts.memberBytes(),
-                        facts.etcdVersion(),
-                        facts.tools(),
-                        facts.symptoms(),
-                        facts.toolVersions(),
-                        facts.dependents()));
+        return new HostView.Reached(address, evidence, facts.withOwner(new HostView.Unit(withPassword(unit))));
     }
 
     private static HostView.UnitFacts withPassword(HostView.UnitFacts unit) {
@@ -69,38 +53,16 @@ final class DockerCluster {
         if (!arguments.contains("-e")) {
             arguments.addAll(2, List.of("-e", VARIABLE + "=${" + VARIABLE + "}"));
         }
-        return new HostView.UnitFacts(
-                unit.name(),
-                unit.fragmentPath(),
-                unit.user(),
-                unit.loadState(),
-                unit.activeState(),
-                unit.subState(),
-                unit.restart(),
-                unit.restarts(),
-                unit.needsReload(),
-                unit.dropIns(),
-                unit.loadedDropIns(),
-                new TreeMap<>(Map.of(VARIABLE, PASSWORD)),
-                List.of("/etc/etcd/secrets.env"),
-                arguments,
-                unit.mainPid(),
-                unit.enablement(),
-                Optional.empty(),
-                unit.settingsFiles(),
-                unit.container().map(DockerCluster::withPassword));
+        return unit.withEnvironment(new TreeMap<>(Map.of(VARIABLE, PASSWORD)))
+                .withEnvironmentFiles(List.of("/etc/etcd/secrets.env"))
+                .withArguments(arguments)
+                .withConfigFile(Optional.empty())
+                .withContainer(unit.container().map(DockerCluster::withPassword));
     }
 
     private static Container withPassword(Container container) {
         var variables = new TreeMap<>(container.environment());
         variables.put(VARIABLE, PASSWORD);
-        return new Container(
-                container.engine(),
-                container.image(),
-                container.command(),
-                variables,
-                container.mounts(),
-                container.unread(),
-                container.template());
+        return container.withEnvironment(variables).withRivals(List.of());
     }
 }

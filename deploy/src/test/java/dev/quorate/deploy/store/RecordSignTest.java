@@ -119,8 +119,8 @@ final class RecordSignTest {
                 assertThat(journal.outbox().pending("slack", 0, 100))
                         .anyMatch(entry -> entry.outgoing().notice().text().contains("approvals were forged"));
 
-                engine.handle(
-                        new IncomingMessage(new Account("unix", "bob"), new Place("console:prod-us", "t1"), "retry"));
+                engine.handle(IncomingMessage.addressed(
+                        Account.ofId("unix", "bob"), new Place("console:prod-us", "t1"), "retry"));
                 ReleasedStore.isDone(journal, "prod-us");
             }
         });

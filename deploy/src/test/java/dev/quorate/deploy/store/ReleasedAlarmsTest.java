@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReleasedAlarmsTest {
     private static final String RELEASE = "released-store-badc9f01";
     private static final String ALARM_CHANNEL = ReleasedStore.slackChannel("prod-eu");
-    private static final WatchSettings WATCH = new WatchSettings(
+    private static final WatchSettings WATCH = WatchSettings.of(
             Map.of(new ClusterName("prod-eu"), Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
 
     /// The alarm is of 02:10:20, so the test ends before a reminder is due.

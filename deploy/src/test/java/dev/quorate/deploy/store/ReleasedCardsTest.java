@@ -38,7 +38,7 @@ final class ReleasedCardsTest {
     private static final String RELEASE = "released-store-cc1c0d61";
     private static final ClusterName WATCHED = new ClusterName("prod-eu");
     private static final WatchSettings WATCH =
-            new WatchSettings(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
+            WatchSettings.of(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
 
     private final Clock wall = ShiftedClock.startingAt(ReleasedStore.SOON_AFTER);
     private final Clock clock = new SettableClock(ReleasedStore.SOON_AFTER);

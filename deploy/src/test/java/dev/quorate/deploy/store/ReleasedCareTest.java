@@ -50,7 +50,7 @@ final class ReleasedCareTest {
         var told = incidents(journal).getFirst();
 
         var clock = new SettableClock(ReleasedStore.SOON_AFTER);
-        var settings = new WatchSettings(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
+        var settings = WatchSettings.of(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
         try (var engine = ReleasedStore.served(RELEASE, folder, journal, settings, clock)) {
             ReleasedStore.isDone(journal, "prod-eu");
             engine.watch().runOneRound();

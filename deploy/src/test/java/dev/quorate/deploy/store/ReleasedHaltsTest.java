@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReleasedHaltsTest {
     static final String RELEASE = "released-store-e2277ea30";
 
-    private static final WatchSettings WATCH = new WatchSettings(
+    private static final WatchSettings WATCH = WatchSettings.of(
             Map.of(new ClusterName("prod-eu"), Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
     private static final Instant RESTART = Instant.parse("2026-11-22T02:13:00Z");
 
@@ -51,13 +51,13 @@ final class ReleasedHaltsTest {
 
     @Test
     void a_signed_sqlite_file_opens_whole_and_its_runs_finish() throws Exception {
-        var last = new AuditCheckpoint(24, "e7a79031540ccc5d58ebdcd2d2433a0dd5921dff8b55060e39b9a40f242d9e2a");
+        var last = new AuditCheckpoint(24, "e7a79031540ccc5d58ebdcd2d2433a0dd5921dff8b55060e39b9a40f242d9e2a", "");
         ReleasedStore.inSqlite(RELEASE, folder, journal -> isWholeAndGoesOn(journal, last, "slack-sqlite.json.gz"));
     }
 
     @Test
     void a_postgresql_database_opens_whole_and_its_runs_finish() throws Exception {
-        var last = new AuditCheckpoint(24, "2c9e8cbfbca132af274846faa107a188875ccd6167e2a39f791b9256c0723525");
+        var last = new AuditCheckpoint(24, "2c9e8cbfbca132af274846faa107a188875ccd6167e2a39f791b9256c0723525", "");
         ReleasedStore.inPostgresql(
                 RELEASE, folder, journal -> isWholeAndGoesOn(journal, last, "slack-postgresql.json.gz"));
     }

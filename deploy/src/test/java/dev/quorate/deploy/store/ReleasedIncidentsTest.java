@@ -37,7 +37,7 @@ final class ReleasedIncidentsTest {
     private static final String RELEASE = "released-store-7a2a186a";
     private static final List<String> REVISION_FILES =
             List.of("prod-eu.txt", "prod-us.txt", "prod-ap.txt", "prod-ap.highest");
-    private static final WatchSettings WATCH = new WatchSettings(
+    private static final WatchSettings WATCH = WatchSettings.of(
             ReleasedStore.CLUSTERS.stream().collect(Collectors.toMap(ClusterName::new, _ -> Set.of("etcd-oncall"))),
             false,
             WatchSettings.DEFAULT_INTERVAL);
@@ -150,8 +150,8 @@ final class ReleasedIncidentsTest {
     }
 
     private static void startStoppedMember(Engine engine, SqlAuditRecord journal) {
-        engine.handle(new IncomingMessage(
-                new Account("unix", "alice"),
+        engine.handle(IncomingMessage.addressed(
+                Account.ofId("unix", "alice"),
                 new Place("console:prod-eu", "later"),
                 "start member 10.0.1.2 because it is down"));
         Await.until(

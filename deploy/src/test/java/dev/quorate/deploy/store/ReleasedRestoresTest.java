@@ -73,7 +73,15 @@ final class ReleasedRestoresTest {
 
     private static void knowsBothIds(SqlAuditRecord journal, String cluster) {
         var restored = ReleasedStore.newest(journal, cluster).request().plan().clusterId();
-        var pinned = new Inventory(new ClusterName(cluster), List.of(), List.of(), List.of(), Optional.of(FIRST));
+        var pinned = new Inventory(
+                new ClusterName(cluster),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(FIRST),
+                Optional.empty(),
+                Optional.empty(),
+                false);
 
         var lineage = new LineageReader(journal).read(pinned, journal.outbox());
 

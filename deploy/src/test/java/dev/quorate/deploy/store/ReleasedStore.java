@@ -155,8 +155,8 @@ final class ReleasedStore {
     static void approve(Engine engine, RunProgress waiting) {
         var place = new Place("console:" + waiting.request().plan().ask().cluster(), "later");
         for (var person : List.of("bob", "carol")) {
-            engine.handle(new IncomingMessage(
-                    new Account("unix", person),
+            engine.handle(IncomingMessage.addressed(
+                    Account.ofId("unix", person),
                     place,
                     "approve " + waiting.digest().brief() + " on "
                             + waiting.request().plan().ask().cluster() + " because it is right"));
@@ -180,8 +180,8 @@ final class ReleasedStore {
         var accounts = new HashMap<Account, Person>();
         for (var name : List.of("alice", "bob", "carol")) {
             var person = new Person(name, Set.of("etcd-oncall"));
-            accounts.put(new Account("unix", name), person);
-            accounts.put(new Account("slack", "U0" + name.toUpperCase(Locale.ROOT)), person);
+            accounts.put(Account.ofId("unix", name), person);
+            accounts.put(Account.ofId("slack", "U0" + name.toUpperCase(Locale.ROOT)), person);
         }
         return new MemoryPeople(accounts);
     }

@@ -173,8 +173,8 @@ final class ReleasedThreadsTest {
     private Engine engine(Store store) throws IOException {
         var oncall = Set.of("etcd-oncall");
         var people = new HashMap<Account, Person>();
-        ALICE.forEach((chat, id) -> people.put(new Account(chat, id), new Person("alice", oncall)));
-        BOB.forEach((chat, id) -> people.put(new Account(chat, id), new Person("bob", oncall)));
+        ALICE.forEach((chat, id) -> people.put(Account.ofId(chat, id), new Person("alice", oncall)));
+        BOB.forEach((chat, id) -> people.put(Account.ofId(chat, id), new Person("bob", oncall)));
         return TestBot.builder(clock, store)
                 .clusters(List.of(watched("waiting"), watched("halfway")))
                 .people(new MemoryPeople(people))

@@ -124,7 +124,16 @@ final class RunSummariesTest {
 
         Lineage read(ClusterName cluster) {
             return reader.read(
-                    new Inventory(cluster, List.of(), List.of(), List.of(), Optional.empty()), audit.outbox());
+                    new Inventory(
+                            cluster,
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            false),
+                    audit.outbox());
         }
 
         @Override

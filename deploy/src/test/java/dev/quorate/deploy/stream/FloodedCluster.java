@@ -62,7 +62,7 @@ final class FloodedCluster implements ForwardingEtcd, ForwardingHosts {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         return follows.get() && heard.get() < lines
-                ? new EndpointView.Silent(
+                ? EndpointView.Silent.of(
                         endpoint,
                         new Evidence(Instant.now(), endpoint.toString(), Duration.ZERO),
                         EndpointView.Silence.TIMEOUT,

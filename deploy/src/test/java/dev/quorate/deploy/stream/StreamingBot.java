@@ -12,6 +12,8 @@ import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -82,8 +84,14 @@ final class StreamingBot {
                 var hosts = new SshHosts(ssh, sshClock, new Redactor(), new SshConnectionFactory(sshClock))) {
             var kept = record.store();
             var disk = new StoreDisk(own);
-            var store =
-                    new Store(kept.auditRecord(), kept.outbox(), kept.inbox(), disk, SpoolFolder.inFolder(own, disk));
+            var store = new Store(
+                    kept.auditRecord(),
+                    kept.outbox(),
+                    kept.inbox(),
+                    disk,
+                    SpoolFolder.inFolder(own, disk),
+                    RevisionStore.NONE,
+                    IncidentRecord.NONE);
             new StreamingBot(store, hosts, arguments[3], Long.parseLong(arguments[4])).live();
         }
         Runtime.getRuntime().exit(0);
@@ -126,6 +134,6 @@ final class StreamingBot {
     }
 
     private void says(String who, String text) {
-        engine.handle(new IncomingMessage(new Account("unix", who), new Place("console:ops", "t1"), text));
+        engine.handle(IncomingMessage.addressed(Account.ofId("unix", who), new Place("console:ops", "t1"), text));
     }
 }

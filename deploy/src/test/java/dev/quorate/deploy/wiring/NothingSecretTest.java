@@ -93,7 +93,7 @@ final class NothingSecretTest {
     private record Talkative(String words) implements ForwardingEtcd {
         @Override
         public EndpointView observe(Url endpoint, Duration deadline) {
-            return new EndpointView.Silent(
+            return EndpointView.Silent.of(
                     endpoint, new Evidence(Instant.EPOCH, "x", Duration.ZERO), Silence.OTHER, words);
         }
 

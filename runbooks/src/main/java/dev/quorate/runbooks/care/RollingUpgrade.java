@@ -80,7 +80,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         var restarted = new HashSet<Address>();
         for (var restart : restarts) {
             var host = restart.place().address();
-            var start = StartRequest.toRejoin(host, now.seen()).after(restarted);
+            var start = StartRequest.toRejoin(host, now.seen()).withRestarted(restarted);
             if (restart.versionChange().isPresent()
                     && StartGate.judgeForPlanning(start, now.seen()) instanceof StartVerdict.Final) {
                 return Optional.of(restart);

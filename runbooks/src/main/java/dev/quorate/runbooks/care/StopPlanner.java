@@ -180,7 +180,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         switch (seen.health()) {
             case ClusterHealth.Clear _ -> {
                 var after = healthyVoter()
-                        .map(voter -> members().after(new Change.Stop(voter.id())))
+                        .map(voter -> members().apply(new Change.Stop(voter.id())))
                         .orElseGet(this::members)
                         .quorum();
                 if (!after.holds()) {

@@ -286,7 +286,7 @@ record HostRepair(
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return new ClusterCheck.Answers(address(), place.unit().name(), peerUrl);
         }
-        var after = members.after(new Change.Start(peerUrl)).quorum();
+        var after = members.apply(new Change.Start(peerUrl)).quorum();
         return after.holds()
                 ? new ClusterCheck.HealthyVoters(after.majority())
                 : new HostCheck.Runs(address(), place.unit().name());
@@ -322,7 +322,8 @@ record HostRepair(
 
     /// Nobody can see whether the original took more writes after the copy was made.
     private Optional<String> warnOfCopy() {
-        var safety = new StartSafety(seen, address(), cluster, members.quorum().voters());
+        var safety =
+                StartSafety.toRejoin(seen, address(), cluster, members.quorum().voters());
         return safety.describeCopy()
                 .filter(_ -> safety.verdict() instanceof StartVerdict.Safe)
                 .map(extent -> "The data on " + address() + " is a copy, and has every write that I know of. " + extent

@@ -110,7 +110,7 @@ public final class ManualProcedure {
                 .filter(member -> !member.isCalled(host))
                 .map(member -> new BootstrapSettings.Peer(member.id().hex(), member.peerUrls()))
                 .toList();
-        var settings = new BootstrapSettings(others, own, List.of(url)).settings();
+        var settings = new BootstrapSettings(others, own, List.of(url), Map.of()).settings();
         settings.put("ETCD_NAME", own);
         addMoveAside(host);
         steps.add(etcdctlBlock(

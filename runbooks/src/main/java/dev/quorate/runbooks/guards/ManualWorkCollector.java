@@ -25,7 +25,7 @@ final class ManualWorkCollector {
         return asManualWork(planned)
                 .flatMap(first -> seen.hosts().stream()
                         .flatMap(host -> asIfReloaded(host).stream())
-                        .map(seen::with)
+                        .map(seen::replaceHost)
                         .filter(observed -> !plan.apply(observed).equals(first))
                         .findFirst()
                         .<Planned>map(observed -> mergeRefusals(first, planIgnoringReloads(observed, plan))))
@@ -75,31 +75,14 @@ final class ManualWorkCollector {
                 ? host.unit()
                         .filter(HostView.UnitFacts::needsReload)
                         .map(unit -> new HostView.Reached(
-                                host.address(), host.evidence(), host.facts().with(asIfReloaded(unit))))
+                                host.address(),
+                                host.evidence(),
+                                host.facts().withOwner(new HostView.Unit(asIfReloaded(unit)))))
                 : Optional.empty();
     }
 
     /// The settings stay those that systemd has loaded, because no others are known.
     private static HostView.UnitFacts asIfReloaded(HostView.UnitFacts unit) {
-        return new HostView.UnitFacts(
-                unit.name(),
-                unit.fragmentPath(),
-                unit.user(),
-                unit.loadState(),
-                unit.activeState(),
-                unit.subState(),
-                unit.restart(),
-                unit.restarts(),
-                false,
-                unit.dropIns(),
-                unit.loadedDropIns(),
-                unit.environment(),
-                unit.environmentFiles(),
-                unit.arguments(),
-                unit.mainPid(),
-                unit.enablement(),
-                unit.configFile(),
-                unit.settingsFiles(),
-                unit.container());
+        return unit.withNeedsReload(false);
     }
 }

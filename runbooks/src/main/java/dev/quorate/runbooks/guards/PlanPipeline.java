@@ -20,6 +20,7 @@ import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.StartingVersion;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -94,7 +95,7 @@ public final class PlanPipeline {
         var seats = others.stream()
                 .map(member -> new BootstrapSettings.Peer(member.id().hex(), member.peerUrls()))
                 .toList();
-        var bootstrap = new BootstrapSettings(seats, name, List.of(peerUrl));
+        var bootstrap = new BootstrapSettings(seats, name, List.of(peerUrl), Map.of());
         var suffix = FileTimestamp.suffix(now.seen());
         var planned = place.planJoin(now, refusals, bootstrap, start -> {
             var joining = plan.apply(new JoinSteps(place, peerUrl, now.health().id(), now.version(), start, suffix));

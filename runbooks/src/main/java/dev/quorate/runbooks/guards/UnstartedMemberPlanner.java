@@ -31,6 +31,7 @@ import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -115,8 +116,15 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
         }
         var status = rest.answered().getFirst().status();
         var health = new ClusterHealth.Clear(
-                status.clusterId(), listed, MemberId.NOBODY, status.term(), status.revision(), List.of(), states);
-        var after = Arithmetic.of(health).after(new Change.Start(peerUrl())).quorum();
+                status.clusterId(),
+                listed,
+                MemberId.NOBODY,
+                status.term(),
+                status.revision(),
+                List.of(),
+                states,
+                Set.of());
+        var after = Arithmetic.of(health).apply(new Change.Start(peerUrl())).quorum();
         return member().voter() && after.holds() ? Optional.of(health) : Optional.empty();
     }
 
@@ -145,14 +153,7 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
                 .map(voter -> health.health().get(voter.id()))
                 .findFirst()
                 .ifPresent(healthy -> states.put(member().id(), healthy));
-        var then = new ClusterHealth.Clear(
-                health.id(),
-                health.members(),
-                health.leader(),
-                health.term(),
-                health.revision(),
-                health.alarms(),
-                states);
+        var then = health.withHealth(states).withAgreeing(Set.of());
         return refusals.checkMemberChange(new Change.Promote(peerUrl()), then, peerUrl());
     }
 

@@ -67,7 +67,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .filter(_ -> seen.health() instanceof ClusterHealth.NoQuorum && !BackupRecovery.isAskedFor(ask))
                 .filter(_ -> new ClusterWithoutQuorum(seen).survivors().isEmpty())
                 .findFirst()
-                .map(host -> seen.with(lineage.with(lineage.trail().withoutRetirementOf(host))))
+                .map(host -> seen.withLineage(lineage.withTrail(lineage.trail().withoutRetirementOf(host))))
                 .orElse(seen);
     }
 

@@ -17,6 +17,7 @@ import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /// The second half of a rebuild: the others join its only member, one after the other and as learners first.
@@ -59,7 +60,7 @@ record RejoinPlanner(
         seats.add(new BootstrapSettings.Peer(log.member().hex(), List.of(cluster.peerUrl(first))));
         joined.forEach(one ->
                 seats.add(new BootstrapSettings.Peer(one.place().address().value(), List.of(one.peerUrl()))));
-        return new BootstrapSettings(seats, place.memberName(), List.of(cluster.peerUrl(place)));
+        return new BootstrapSettings(seats, place.memberName(), List.of(cluster.peerUrl(place)), Map.of());
     }
 
     /// `disabled` are the hosts that are to start etcd at boot again.

@@ -97,7 +97,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     private static Arithmetic withHealthFromHosts(List<RenewalHost> hosts, Arithmetic members) {
         var all = members;
         for (var host : hosts) {
-            all = host.isHealthy() ? all.after(new Change.Start(host.seat().peerUrl())) : all;
+            all = host.isHealthy() ? all.apply(new Change.Start(host.seat().peerUrl())) : all;
         }
         return all;
     }

@@ -101,7 +101,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                         .dataFacts()
                         .filter(data -> data.wal().isEmpty() || data.damaged())
                         .isPresent()
-                || new StartSafety(
+                || StartSafety.toRejoin(
                                 seen, host.address(), cluster, members.quorum().voters())
                         .defect()
                         .isPresent();
@@ -195,7 +195,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     private Arithmetic membersAfter(List<Step> steps) {
         var after = members;
         for (var step : steps) {
-            after = after.after(step.action().change());
+            after = after.apply(step.action().change());
         }
         return after;
     }

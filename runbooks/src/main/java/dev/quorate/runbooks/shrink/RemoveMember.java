@@ -119,7 +119,7 @@ public final class RemoveMember extends BuiltInRunbook {
         }
         return now.nextLeader(member)
                 .map(heir -> checkLeaderStop(now, refusals, member)
-                        .or(() -> checkQuorumGuard(now.health().ledBy(heir.id()), refusals, member)))
+                        .or(() -> checkQuorumGuard(now.health().withLeader(heir.id()), refusals, member)))
                 .orElseGet(() -> Optional.of(refusals.refuse(
                         RefusalCode.QUORUM_AT_RISK,
                         member.where() + " is the leader, and no other voter can take over.",

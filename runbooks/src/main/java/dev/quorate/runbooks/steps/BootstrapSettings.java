@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
 /// - `name`: the joining member's name
 /// - `more`: other variables that replace the member's own for the join
 public record BootstrapSettings(List<Peer> others, String name, List<Url> own, Map<String, String> more) {
-    public BootstrapSettings(List<Peer> others, String name, List<Url> own) {
-        this(others, name, own, Map.of());
-    }
 
     BootstrapSettings withVariables(Map<String, String> variables) {
         return new BootstrapSettings(others, name, own, variables);

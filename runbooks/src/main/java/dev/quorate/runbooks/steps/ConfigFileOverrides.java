@@ -93,7 +93,8 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
         var path = UnitOverrides.dropInPath(unit, stamp);
         var computed = new HostCheck.Computed(
                 at, unit.name(), environment, arguments, UnitOverrides.dropInOrderWith(unit, path), settings);
-        return new UnitOverrides.Built(new UnitOverrides(path, text.toString(), Optional.of(copy), computed));
+        return new UnitOverrides.Built(
+                new UnitOverrides(path, text.toString(), Optional.of(copy), computed, Optional.empty()));
     }
 
     /// The values are names, addresses and etcd keywords, so nothing in them is special to YAML inside double quotes.

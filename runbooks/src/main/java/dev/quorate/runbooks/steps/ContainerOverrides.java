@@ -140,7 +140,8 @@ record ContainerOverrides(
         var path = UnitOverrides.dropInPath(unit, stamp);
         var dropIns = UnitOverrides.dropInOrderWith(unit, path);
         var computed = new HostCheck.Computed(at, unit.name(), unit.environment(), arguments, dropIns, variables);
-        return new UnitOverrides.Built(new UnitOverrides(path, UnitOverrides.dropInHeader() + lines, file, computed));
+        return new UnitOverrides.Built(
+                new UnitOverrides(path, UnitOverrides.dropInHeader() + lines, file, computed, Optional.empty()));
     }
 
     private UnitOverrides.Result refuse(String why) {

@@ -92,7 +92,7 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
         var dropIns = UnitOverrides.dropInOrderWith(unit, path);
         var computed = new HostCheck.Computed(at, unit.name(), environment, arguments, dropIns, new TreeMap<>());
         var content = renderDropIn(settings, unset, arguments, companion);
-        return new UnitOverrides.Built(new UnitOverrides(path, content, companion, computed));
+        return new UnitOverrides.Built(new UnitOverrides(path, content, companion, computed, Optional.empty()));
     }
 
     private String renderDropIn(

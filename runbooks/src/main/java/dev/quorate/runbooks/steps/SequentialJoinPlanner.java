@@ -9,6 +9,7 @@ import dev.quorate.core.plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ public record SequentialJoinPlanner(PlanContext first, List<Address> hosts) {
     /// Adds a planned member. Its id is made up: it only becomes a name in the next one's `initial-cluster`, of which
     /// etcd compares the URLs.
     private static ClusterHealth.Clear withPlannedMember(ClusterHealth.Clear then, JoinSteps joining) {
-        var member = new Member(
+        var member = Member.of(
                 new MemberId(then.members().size() + 1),
                 joining.place().memberName(),
                 List.of(joining.peerUrl()),
@@ -79,7 +80,6 @@ public record SequentialJoinPlanner(PlanContext first, List<Address> hosts) {
                 Objects.requireNonNull(
                         health.get(then.healthyVoters().getFirst().id())));
         var members = Stream.concat(then.members().stream(), Stream.of(member)).toList();
-        return new ClusterHealth.Clear(
-                then.id(), members, then.leader(), then.term(), then.revision(), then.alarms(), health);
+        return then.withMembers(members).withHealth(health).withAgreeing(Set.of());
     }
 }

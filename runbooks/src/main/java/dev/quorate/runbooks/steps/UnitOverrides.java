@@ -31,9 +31,6 @@ public record UnitOverrides(
         Optional<SettingsFile> companion,
         HostCheck.Computed computed,
         Optional<QuotaOverride> lifted) {
-    public UnitOverrides(String path, String content, Optional<SettingsFile> companion, HostCheck.Computed computed) {
-        this(path, content, companion, computed, Optional.empty());
-    }
 
     /// A settings file: its path, its owner and its content.
     public record SettingsFile(String path, String owner, String content) {}
@@ -108,7 +105,11 @@ public record UnitOverrides(
                         && place.unit().supervisor() instanceof SystemdUnit
                         && place.facts().symptoms().startSeconds() > 0
                 ? new Built(new UnitOverrides(
-                        fit.path, fit.content + "TimeoutStartSec=infinity\n", fit.companion, fit.computed))
+                        fit.path,
+                        fit.content + "TimeoutStartSec=infinity\n",
+                        fit.companion,
+                        fit.computed,
+                        Optional.empty()))
                 : result;
     }
 

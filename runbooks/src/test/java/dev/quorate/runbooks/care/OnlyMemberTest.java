@@ -73,7 +73,7 @@ final class OnlyMemberTest {
 
     @Test
     void a_member_with_the_default_urls_is_known_by_the_address_at_which_it_answers() throws InterruptedException {
-        bot.interceptor.listsAs = member -> new Member(
+        bot.interceptor.listsAs = member -> Member.of(
                 member.id(),
                 member.name(),
                 List.of(new Url("http", "localhost", 2380)),

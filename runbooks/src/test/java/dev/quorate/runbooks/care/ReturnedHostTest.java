@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
@@ -68,10 +69,10 @@ final class ReturnedHostTest {
         replaceFirstHost();
         bot.cluster.powerOn(1);
         var unread =
-                new HostView.DataDirectory("/var/lib/etcd2", true, "700", "etcd", List.of("member"), Optional.empty());
+                HostView.DataDirectory.of("/var/lib/etcd2", true, "700", "etcd", List.of("member"), Optional.empty());
         bot.interceptor.viewsAs = view -> view instanceof HostView.Reached(var host, var evidence, var facts)
                         && host.value().equals("10.0.1.1")
-                ? new HostView.Reached(host, evidence, facts.with(unread))
+                ? new HostView.Reached(host, evidence, facts.withDataDirectory(unread))
                 : view;
 
         assertThat(tick()).contains("stopped and locked", "I do not know whether it took writes");
@@ -206,18 +207,12 @@ final class ReturnedHostTest {
                         ? new EndpointView.Answered(
                                 url,
                                 evidence,
-                                new EndpointView.Status(
-                                        was.clusterId(),
-                                        was.memberId(),
-                                        was.version(),
-                                        was.leader(),
-                                        2,
-                                        4,
-                                        4,
-                                        was.dbBytes(),
-                                        was.dbInUseBytes(),
-                                        false,
-                                        500),
+                                was.withTerm(2)
+                                        .withRaftIndex(4)
+                                        .withAppliedIndex(4)
+                                        .withLearner(false)
+                                        .withRevision(500)
+                                        .withV2(V2Store.OFF),
                                 reading)
                         : view;
 

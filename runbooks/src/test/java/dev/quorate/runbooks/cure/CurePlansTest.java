@@ -26,7 +26,6 @@ import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,10 +56,7 @@ class CurePlansTest {
 
     private static Scene unmounted(Scene scene, boolean present) {
         var mount = new Symptoms.AbsentMount("/dev/sdb1", "/var/lib/etcd2", "", present);
-        return scene.host(
-                2,
-                host -> host.symptoms =
-                        new Symptoms(List.of(mount), new TreeSet<>(), "", 0, new TreeSet<>(), List.of()));
+        return scene.host(2, host -> host.symptoms = Symptoms.NONE.withAbsentMounts(List.of(mount)));
     }
 
     private static Scene roots(Scene scene) {
@@ -70,7 +66,7 @@ class CurePlansTest {
     private static Scene listedAt(Url url, boolean learner) {
         return SceneFactory.OLD
                 .of(3)
-                .member(2, new Member(Scene.id(2), "node2", List.of(url), List.of(Scene.client(2)), learner));
+                .member(2, Member.of(Scene.id(2), "node2", List.of(url), List.of(Scene.client(2)), learner));
     }
 
     private static Plan start(Scene scene) {

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -24,7 +25,6 @@ import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class MembershipFindingsTest {
     }
 
     private static Member entry(int number, String name, Url peer) {
-        return new Member(
+        return Member.of(
                 Scene.id(number),
                 name,
                 List.of(peer),
@@ -71,7 +71,8 @@ class MembershipFindingsTest {
                                     1,
                                     1,
                                     false,
-                                    revision))
+                                    revision,
+                                    V2Store.OFF))
                     .host(number, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(number), id)));
         }
         return scene;
@@ -79,7 +80,7 @@ class MembershipFindingsTest {
 
     private static void unmount(SceneHost host) {
         var mount = new Symptoms.AbsentMount("/dev/sdb1", host.dataPath, "", true);
-        host.symptoms = new Symptoms(List.of(mount), new TreeSet<>(), "", 0, new TreeSet<>(), List.of());
+        host.symptoms = Symptoms.NONE.withAbsentMounts(List.of(mount));
     }
 
     private static Scene secondVoterAdded() {
@@ -230,7 +231,7 @@ class MembershipFindingsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_member_that_never_started_has_lost_no_data(boolean learner) {
-        var added = new Member(Scene.id(3), "", List.of(Scene.peer(3)), List.of(), learner);
+        var added = Member.of(Scene.id(3), "", List.of(Scene.peer(3)), List.of(), learner);
         var listed = List.of(entry(1, "node1", Scene.peer(1)), entry(2, "node2", Scene.peer(2)), added);
         var scene = SceneFactory.OLD
                 .dead(3, 3)

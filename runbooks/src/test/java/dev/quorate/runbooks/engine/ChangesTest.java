@@ -57,14 +57,14 @@ final class ChangesTest {
 
         @Override
         public SnapshotScheduleState scheduleState(ClusterName cluster) {
-            var base = new Snapshot(Scene.AT.minus(Duration.ofHours(6)), "base.db", 1, "5e".repeat(32), 40);
+            var base = Snapshot.of(Scene.AT.minus(Duration.ofHours(6)), "base.db", 1, "5e".repeat(32), 40);
             var span = new Span(
                     Scene.CLUSTER,
                     new Position(40, base.at()),
                     new Position(Long.MAX_VALUE / 1_000_000_000, Scene.AT),
                     List.of(base),
                     true);
-            return SnapshotScheduleState.UNKNOWN.with(
+            return SnapshotScheduleState.UNKNOWN.withChangeLog(
                     new ChangeLogState(true, List.of(span), List.of(), Map.of(), List.of(), Optional.empty()));
         }
 
@@ -96,7 +96,7 @@ final class ChangesTest {
 
         @Override
         public SnapshotScheduleState scheduleState(ClusterName cluster) {
-            return SnapshotScheduleState.UNKNOWN.with(log);
+            return SnapshotScheduleState.UNKNOWN.withChangeLog(log);
         }
 
         @Override
@@ -274,7 +274,7 @@ final class ChangesTest {
     @Test
     void a_gap_after_a_rollback_is_not_taken_for_a_part_of_the_history() {
         var end = new Position(500, Scene.AT.minusSeconds(600));
-        var base = new Snapshot(Scene.AT.minus(Duration.ofDays(2)), "base.db", 1, "5e".repeat(32), 40);
+        var base = Snapshot.of(Scene.AT.minus(Duration.ofDays(2)), "base.db", 1, "5e".repeat(32), 40);
         var spans = List.of(new Span(Scene.CLUSTER, new Position(40, base.at()), end, List.of(base), false));
         var rollback = new ChangeLogState.Interruption(ChangeLogState.Cause.BREAK, end, Scene.AT, false);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.runbooks.stage.TestBot;
@@ -50,18 +51,7 @@ final class ElectionDuringRunTest {
                 return view;
             }
             var was = answered.status();
-            var status = new EndpointView.Status(
-                    was.clusterId(),
-                    was.memberId(),
-                    was.version(),
-                    MemberId.NOBODY,
-                    was.term(),
-                    was.raftIndex(),
-                    was.appliedIndex(),
-                    was.dbBytes(),
-                    was.dbInUseBytes(),
-                    was.learner(),
-                    was.revision());
+            var status = was.withLeader(MemberId.NOBODY).withV2(V2Store.OFF);
             return new EndpointView.Answered(endpoint, answered.evidence(), status, answered.reading());
         }
     }

@@ -67,7 +67,7 @@ final class LateOrdersTest {
     void what_others_keep_waits_until_what_was_left_at_the_start_is_answered_in_its_order() throws Exception {
         var looks = new AtomicInteger();
         try (var room = new OutboxBot(
-                store -> new Store(store.auditRecord(), store.outbox(), new Watched(store.inbox(), looks)))) {
+                store -> Store.of(store.auditRecord(), store.outbox(), new Watched(store.inbox(), looks)))) {
             var plan = room.plan();
             room.awaitEmptyInbox();
             var denial = room.said("carol", "deny " + plan + " because no", Addressing.ADDRESSED);

@@ -17,6 +17,7 @@ import dev.quorate.runbooks.stage.OutboxBot;
 import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,7 +107,8 @@ final class MemberNamesTest {
             var notifier = new Notifier(bot.journal.toStore().outbox(), bot.clock, clusters);
             notifier.connect(List.of(bot));
             var report = Report.of(List.of(Report.Row.text("10.0.1.3 is down.")));
-            var incident = new Notice.Incident("1", "prod-eu", Notice.Incident.Stage.BEGUN, report, List.of());
+            var incident = new Notice.Incident(
+                    "1", "prod-eu", Notice.Incident.Stage.BEGUN, report, List.of(), Optional.empty());
 
             for (var cluster : clusters) {
                 cluster.names().learnMemberNames(sceneWithName("db3").state());
@@ -119,6 +121,6 @@ final class MemberNamesTest {
 
     private static Scene sceneWithName(String name) {
         return Scene.of(3)
-                .member(3, new Member(Scene.id(3), name, List.of(Scene.peer(3)), List.of(Scene.client(3)), false));
+                .member(3, Member.of(Scene.id(3), name, List.of(Scene.peer(3)), List.of(Scene.client(3)), false));
     }
 }

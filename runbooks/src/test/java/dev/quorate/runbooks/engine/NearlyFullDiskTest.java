@@ -9,6 +9,9 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.LargeDatabase;
@@ -26,7 +29,14 @@ final class NearlyFullDiskTest {
     private final AtomicReference<Disk.Space> now = new AtomicReference<>(AMPLE);
 
     private OutboxBot room() {
-        return new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), store.inbox(), now::get));
+        return new OutboxBot(store -> new Store(
+                store.auditRecord(),
+                store.outbox(),
+                store.inbox(),
+                now::get,
+                HostOutputSpool.NONE,
+                RevisionStore.NONE,
+                IncidentRecord.NONE));
     }
 
     @Test
@@ -125,9 +135,16 @@ final class NearlyFullDiskTest {
 
     @Test
     void a_disk_that_does_not_say_starts_nothing_either() throws Exception {
-        try (var room = new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), store.inbox(), () -> {
-            throw new StoreException("The free space in /state cannot be determined; check it with df");
-        }))) {
+        try (var room = new OutboxBot(store -> new Store(
+                store.auditRecord(),
+                store.outbox(),
+                store.inbox(),
+                () -> {
+                    throw new StoreException("The free space in /state cannot be determined; check it with df");
+                },
+                HostOutputSpool.NONE,
+                RevisionStore.NONE,
+                IncidentRecord.NONE))) {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
                     .isEqualTo(

@@ -82,7 +82,7 @@ class PlanWalkTest {
                 .silent(3)
                 .host(3, SceneHost::crashLoops)
                 .host(3, SceneHost::wiped)
-                .reading(1, new EndpointView.NotCurrent("no leader"))
+                .reading(1, EndpointView.NotCurrent.of("no leader"))
                 .host(1, SceneHost::crashLoops);
 
         var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).plan();

@@ -13,6 +13,7 @@ import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,8 +69,8 @@ final class ProvenRestoreTest {
         var copiedHereToday = drilled(Proof.Kind.RESTORED, 3, 3);
         assertThat(said(
                         plan,
-                        copiedHereToday.with(Provenance.by(Provenance.Maker.OTHER_TOOL)
-                                .with(copiedHereToday.proof().orElseThrow()))))
+                        copiedHereToday.withProvenance(Provenance.by(Provenance.Maker.OTHER_TOOL)
+                                .provenBy(copiedHereToday.proof().orElseThrow()))))
                 .endsWith("was 3 h ago. It used a snapshot from another tool, whose age I do not know.");
         assertThat(said(plan, drilled(Proof.Kind.RESTORED, 72, 3)))
                 .endsWith("was 3 h ago. It used a snapshot that is now 3 days old.");
@@ -78,13 +79,19 @@ final class ProvenRestoreTest {
     }
 
     private static String said(Plan plan, Snapshot... snapshots) {
-        var seen = new ClusterState(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
+        var seen = ClusterState.of(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
         return new RestoreTestRemark(seen).addTo(plan).remarkTexts().getLast();
     }
 
     private static Snapshot drilled(Proof.Kind kind, int hoursOld, int hoursAgo) {
-        return new Snapshot(
+        return Snapshot.of(
                         NOW.minus(Duration.ofHours(hoursOld)), "/snapshots/" + hoursOld + ".db", 1, "0".repeat(64), 7)
-                .with(Provenance.OF_A_PLAN.with(new Proof(kind, NOW.minus(Duration.ofHours(hoursAgo)), "")));
+                .withProvenance(Provenance.OF_A_PLAN.provenBy(new Proof(
+                        kind,
+                        NOW.minus(Duration.ofHours(hoursAgo)),
+                        "",
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty())));
     }
 }

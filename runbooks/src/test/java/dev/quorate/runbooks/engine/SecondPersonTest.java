@@ -147,7 +147,7 @@ final class SecondPersonTest {
 
     private static void saysAs(OutboxBot room, String who, String text) {
         room.hears(new IncomingMessage(
-                new Account("slack", who, Optional.of("root")),
+                new Account("slack", who, Optional.of("root"), Optional.empty()),
                 new Place(OutboxBot.ROOM, "as " + who),
                 text,
                 Addressing.ADDRESSED,

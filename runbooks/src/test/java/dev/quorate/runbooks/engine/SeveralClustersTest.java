@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Two clusters share one room. A user who types `stop` at night does not name the cluster.
 final class SeveralClustersTest {
-    private static final Account BOB = new Account("unix", "bob");
+    private static final Account BOB = Account.ofId("unix", "bob");
 
     private final TestBot bot = TestBot.unstarted("prod-eu", TestBot.START);
     private final SimulatedCluster eu = bot.cluster;
@@ -46,7 +46,7 @@ final class SeveralClustersTest {
     }
 
     private void says(Account who, String thread, String text) {
-        bot.engine().handle(new IncomingMessage(who, new Place("console:ops", thread), text));
+        bot.engine().handle(IncomingMessage.addressed(who, new Place("console:ops", thread), text));
     }
 
     /// Waits for a matching notice in that thread, skipping the earlier notices.
@@ -68,7 +68,7 @@ final class SeveralClustersTest {
         var name = cluster.inventory(List.of()).name();
         cluster.wipeMemberData(2);
         cluster.breakEtcd(2);
-        says(new Account("unix", "alice"), thread, "replace member 10.0.1.2 on " + name);
+        says(Account.ofId("unix", "alice"), thread, "replace member 10.0.1.2 on " + name);
         var card = (Notice.CardShown) hears(thread, Notice.CardShown.class::isInstance);
         says(BOB, thread, "approve " + card.card().request().digest().brief());
         hears(thread, notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.NEEDS_PERSON);

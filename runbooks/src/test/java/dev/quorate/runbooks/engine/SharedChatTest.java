@@ -92,8 +92,8 @@ final class SharedChatTest {
     /// A vote belongs to the person, whichever bot received it.
     @Test
     void whoever_asked_here_does_not_approve_there() throws Exception {
-        leading.handle(new IncomingMessage(
-                new Account("unix", "alice"),
+        leading.handle(IncomingMessage.addressed(
+                Account.ofId("unix", "alice"),
                 new Place("console:ops", "t1"),
                 "replace member 10.0.1.2 because its disk died"));
         var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
@@ -179,6 +179,6 @@ final class SharedChatTest {
     }
 
     private void says(String who, String text, String thread) {
-        standby.handle(new IncomingMessage(new Account("unix", who), new Place("console:ops", thread), text));
+        standby.handle(IncomingMessage.addressed(Account.ofId("unix", who), new Place("console:ops", thread), text));
     }
 }

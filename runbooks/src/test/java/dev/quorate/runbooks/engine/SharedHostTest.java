@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
@@ -245,11 +244,7 @@ final class SharedHostTest {
     void a_container_that_its_peers_reach_is_not_behind_a_silent_port() {
         var scene = inCompose(4).unconfigured(4).gone(3);
         var contact = new Metrics.Series(Metric.ACTIVE_PEERS, Scene.id(4), Double.POSITIVE_INFINITY);
-        var vitals = new Vitals(
-                Credentials.NONE,
-                new Contact.Untried(),
-                Optional.empty(),
-                List.of(new Metrics(Scene.AT, Map.of(contact, 1.0))));
+        var vitals = Vitals.NONE.withSamples(List.of(new Metrics(Scene.AT, Map.of(contact, 1.0))));
         var first = scene.state().endpoints().getFirst().endpoint();
         var seen = scene.exam(Examination.NONE.withEndpoints(Map.of(first, vitals)))
                 .state();
@@ -294,7 +289,7 @@ final class SharedHostTest {
 
     @Test
     void a_second_port_on_one_host_does_not_make_a_typo_on_another_a_neighbor() {
-        var typo = new Member(Scene.id(4), "", List.of(new Url("http", "10.0.1.2", 2830)), List.of(), false);
+        var typo = Member.of(Scene.id(4), "", List.of(new Url("http", "10.0.1.2", 2830)), List.of(), false);
         var seen = Scene.of(3).member(4, typo).unconfigured(4).state();
 
         assertThat(withSilentPort(seen, 4001).sharedHosts()).isEmpty();
@@ -336,7 +331,7 @@ final class SharedHostTest {
                     number,
                     view -> view instanceof EndpointView.Answered answer
                             ? new EndpointView.Answered(port, view.evidence(), answer.status(), answer.reading())
-                            : new EndpointView.Silent(port, view.evidence(), EndpointView.Silence.REFUSED, "refused"));
+                            : EndpointView.Silent.of(port, view.evidence(), EndpointView.Silence.REFUSED, "refused"));
         }
         var seen = scene.state();
         var script = Commands.script(
@@ -360,11 +355,11 @@ final class SharedHostTest {
     private static ClusterState withSilentPort(ClusterState seen, int port) {
         var evidence = seen.endpoints().getFirst().evidence();
         var url = new Url("http", "10.0.1.1", port);
-        return withEndpoint(seen, new EndpointView.Silent(url, evidence, EndpointView.Silence.REFUSED, "refused"));
+        return withEndpoint(seen, EndpointView.Silent.of(url, evidence, EndpointView.Silence.REFUSED, "refused"));
     }
 
     private static ClusterState withEndpoint(ClusterState seen, EndpointView view) {
-        return seen.with(
+        return seen.withEndpoints(
                 Stream.concat(seen.endpoints().stream(), Stream.of(view)).toList());
     }
 
@@ -393,7 +388,7 @@ final class SharedHostTest {
     }
 
     private static void place(Scene scene, int number, Url peer, Url advertised, Url endpoint) {
-        scene.member(number, new Member(Scene.id(number), "etcd" + number, List.of(peer), List.of(advertised), false))
+        scene.member(number, Member.of(Scene.id(number), "etcd" + number, List.of(peer), List.of(advertised), false))
                 .withoutHost(number)
                 .endpoint(number, view -> {
                     var answer = (EndpointView.Answered) view;
@@ -419,7 +414,7 @@ final class SharedHostTest {
     private static Planned plan(String command, ClusterState seen) {
         var endpoints = seen.endpoints().stream().map(EndpointView::endpoint).toList();
         return new PlanFactory(Runbooks.all(), new KeyWorkQueue(new SettableClock(Scene.AT)))
-                .plannerWithoutReads(new Inventory(Scene.NAME, endpoints, List.of(), List.of()))
+                .plannerWithoutReads(Inventory.of(Scene.NAME, endpoints, List.of(), List.of()))
                 .plan(command, seen)
                 .orElseThrow();
     }

@@ -100,8 +100,8 @@ final class SmallQuestionsTest {
         try (var room = new OutboxBot()) {
             room.cluster.freeze(3);
             room.interceptor.showLogs();
-            var warning = new LogLine(room.clock.now(), "{\"level\":\"error\",\"msg\":\"the moon is wrong\"}");
-            room.interceptor.examinesAs = _ -> new HostExam(List.of(warning));
+            var warning = LogLine.ofEtcd(room.clock.now(), "{\"level\":\"error\",\"msg\":\"the moon is wrong\"}");
+            room.interceptor.examinesAs = _ -> HostExam.ofLog(List.of(warning));
 
             var forStranger = reported(room.reply("mallory", "diagnose 10.0.1.3"));
             var forListed = reported(room.reply("alice", "diagnose 10.0.1.3"));
@@ -132,11 +132,11 @@ final class SmallQuestionsTest {
     void a_long_log_does_not_overflow_into_a_file_that_the_room_would_see() throws InterruptedException {
         try (var bot = new TestBot(3)) {
             var lines = IntStream.range(0, 500)
-                    .mapToObj(number -> new LogLine(bot.clock.now(), "error " + number + " x".repeat(number)))
+                    .mapToObj(number -> LogLine.ofEtcd(bot.clock.now(), "error " + number + " x".repeat(number)))
                     .toList();
             var seen = new Observer(bot.clock)
                     .observe(bot.watched().reader(), Purpose.DECISION)
-                    .with(new Examination(Map.of(new Address("10.0.1.2"), new HostExam(lines)), Map.of(), List.of()));
+                    .withExam(Examination.NONE.withHosts(Map.of(new Address("10.0.1.2"), HostExam.ofLog(lines))));
             var logs = Questions.all().stream()
                     .filter(question -> question.phrase().head().equals("logs"))
                     .findFirst()

@@ -54,11 +54,11 @@ final class SmallTeamTest {
     void only_persons_count_who_can_approve_in_a_room_of_the_cluster() throws InterruptedException {
         bot.chat = new ScriptedChat("console", "unix");
         bot.configuration.people(new MemoryPeople(Map.of(
-                new Account("unix", "alice"), new Person("alice", ON_CALL),
-                new Account("unix", "bob"), new Person("bob", ON_CALL),
-                new Account("unix", "bob2"), new Person("bob", ON_CALL),
-                new Account("slack", "U3"), new Person("carol", ON_CALL),
-                new Account("unix", "dave"), new Person("dave", Set.of()))));
+                Account.ofId("unix", "alice"), new Person("alice", ON_CALL),
+                Account.ofId("unix", "bob"), new Person("bob", ON_CALL),
+                Account.ofId("unix", "bob2"), new Person("bob", ON_CALL),
+                Account.ofId("slack", "U3"), new Person("carol", ON_CALL),
+                Account.ofId("unix", "dave"), new Person("dave", Set.of()))));
         start();
 
         assertThat(bot.card("alice", RECOVER).request().rule().approvals()).isEqualTo(1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class StandstillTest {
     /// The events for which the disk is full.
     private final AtomicReference<Predicate<RunEvent>> refused = new AtomicReference<>(_ -> false);
-    private final OutboxBot room = new OutboxBot(store -> new Store(
+    private final OutboxBot room = new OutboxBot(store -> Store.of(
             new FailingAppends(store.auditRecord(), event -> refused.get().test(event), _ -> false),
             store.outbox(),
             store.inbox()));

@@ -75,7 +75,7 @@ final class StartupObservationTest {
     private EndpointView late(EndpointView.Answered one) {
         clock.advance(Duration.ofSeconds(2));
         return new EndpointView.Answered(
-                one.endpoint(), one.evidence(), one.status(), new EndpointView.NotCurrent("no answer in time"));
+                one.endpoint(), one.evidence(), one.status(), EndpointView.NotCurrent.of("no answer in time"));
     }
 
     /// Answers only once all other clusters are being queried too.

@@ -17,7 +17,7 @@ final class UnansweredWriteTest {
     @Test
     void a_permit_that_was_written_without_an_answer_holds_the_cluster() throws Exception {
         var failed = new AtomicBoolean();
-        try (var room = new OutboxBot(store -> new Store(
+        try (var room = new OutboxBot(store -> Store.of(
                 new FailingAppends(
                         store.auditRecord(),
                         _ -> false,

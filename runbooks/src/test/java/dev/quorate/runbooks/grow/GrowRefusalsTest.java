@@ -81,7 +81,7 @@ class GrowRefusalsTest {
                         "no quorum",
                         spare().silent(2)
                                 .silent(3)
-                                .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum")),
+                                .reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum")),
                         "The cluster has no quorum"));
     }
 
@@ -95,7 +95,7 @@ class GrowRefusalsTest {
                         "found no route"),
                 onSpare(
                         "a foreign manager",
-                        host -> host.owner = Optional.of(new HostView.Foreign("k3s")),
+                        host -> host.owner = Optional.of(new HostView.Foreign("k3s", Optional.empty())),
                         "the tools of k3s"),
                 onSpare(
                         "no unit",

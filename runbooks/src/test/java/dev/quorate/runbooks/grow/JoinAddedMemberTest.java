@@ -40,7 +40,7 @@ class JoinAddedMemberTest {
     /// The voters before the new one answer without a quorum, except those that are `silent`.
     private static Scene addedWithoutQuorum(int before, int... silent) {
         var listed = IntStream.rangeClosed(1, before + 1)
-                .mapToObj(number -> new Member(
+                .mapToObj(number -> Member.of(
                         Scene.id(number),
                         number > before ? "" : "node" + number,
                         List.of(Scene.peer(number)),

@@ -150,7 +150,8 @@ final class DuplicateManifestStepsTest {
                 "--data-dir=" + host.dataPath,
                 "--listen-peer-urls=http://" + host.address + ":2380");
         var mounts = new TreeMap<>(Map.of(host.dataPath, host.dataPath));
-        var pod = new Container("kubelet", "etcd:3.4.23", command, new TreeMap<>(), mounts, List.of(), "spec: {}");
+        var pod = new Container(
+                "kubelet", "etcd:3.4.23", command, new TreeMap<>(), mounts, List.of(), "spec: {}", List.of());
         host.owner = Optional.of(new HostView.Unit(new HostView.UnitFacts(
                 Container.KUBELET,
                 "/usr/lib/systemd/system/kubelet.service",
@@ -170,6 +171,6 @@ final class DuplicateManifestStepsTest {
                 enablement,
                 Optional.empty(),
                 List.of(),
-                Optional.of(pod.with(List.of(rivals))))));
+                Optional.of(pod.withRivals(List.of(rivals))))));
     }
 }

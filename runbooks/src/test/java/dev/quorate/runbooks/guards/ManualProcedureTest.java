@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// `ByHandLabTest` types these commands on real hosts.
 @Tag("programs")
 final class ManualProcedureTest {
-    private static final Snapshot SAVED = new Snapshot(Scene.AT, "/var/lib/quorate/a.db", 20_480, "0a".repeat(32), 30);
+    private static final Snapshot SAVED = Snapshot.of(Scene.AT, "/var/lib/quorate/a.db", 20_480, "0a".repeat(32), 30);
 
     @ParameterizedTest
     @EnumSource(Launch.Kind.class)
@@ -109,10 +109,10 @@ final class ManualProcedureTest {
 
     @Test
     void the_commands_for_a_restore_come_after_the_warnings_that_a_card_would_have() {
-        var emptied = SAVED.with(Provenance.by(Provenance.Maker.OTHER_TOOL));
-        var held = new Snapshot(Scene.AT.minusSeconds(600), "/var/lib/quorate/held.db", 20_480, "0b".repeat(32), 20)
-                .with(Provenance.OF_A_PLAN.heldBecause("the number of keys fell from 5000 to 0"));
-        var further = new Snapshot(Scene.AT.minusSeconds(900), "/var/lib/quorate/further.db", 20_480, "00", 9000);
+        var emptied = SAVED.withProvenance(Provenance.by(Provenance.Maker.OTHER_TOOL));
+        var held = Snapshot.of(Scene.AT.minusSeconds(600), "/var/lib/quorate/held.db", 20_480, "0b".repeat(32), 20)
+                .withProvenance(Provenance.OF_A_PLAN.heldBecause("the number of keys fell from 5000 to 0"));
+        var further = Snapshot.of(Scene.AT.minusSeconds(900), "/var/lib/quorate/further.db", 20_480, "00", 9000);
         var lost = Scene.of(3).silent(1).silent(2).silent(3).snapshot(emptied, held, further);
 
         assertThat(said(new RestoreCluster(), "restore cluster from a.db", lost))
@@ -164,7 +164,7 @@ final class ManualProcedureTest {
     }
 
     private static Scene withoutQuorum() {
-        var alone = new EndpointView.NotCurrent("no leader");
+        var alone = EndpointView.NotCurrent.of("no leader");
         return Scene.of(3).silent(3).reading(1, alone).reading(2, alone);
     }
 

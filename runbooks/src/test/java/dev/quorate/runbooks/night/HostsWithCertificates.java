@@ -112,7 +112,9 @@ public final class HostsWithCertificates implements ForwardingHosts {
                 false,
                 Map.of(),
                 false,
-                connections));
+                connections,
+                Map.of(),
+                Map.of()));
     }
 
     private static CertificateFile file(String path, CertificateChain chain) {

@@ -120,7 +120,8 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     void handle(String person, String words) {
-        run(() -> engine.handle(new IncomingMessage(new Account("unix", person), new Place(ROOM, THREAD), words)));
+        run(() ->
+                engine.handle(IncomingMessage.addressed(Account.ofId("unix", person), new Place(ROOM, THREAD), words)));
     }
 
     void run(Runnable work) {

@@ -52,7 +52,7 @@ class PodNamesStoryTest {
     @Test
     void a_wiped_pod_is_reported_and_replaced_by_the_button_of_its_incident() throws InterruptedException {
         var onCall = Map.of(new ClusterName("prod-eu"), Set.of("etcd-oncall"));
-        bot.configuration.watch(new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL));
+        bot.configuration.watch(WatchSettings.of(onCall, true, WatchSettings.DEFAULT_INTERVAL));
         bot.dieAndReturn();
         watch();
         bot.pods.wipe(1);

@@ -45,7 +45,7 @@ class UnreadVolumeAdviceTest {
     @Test
     void the_incident_offers_that_recovery() throws InterruptedException {
         var onCall = Map.of(new ClusterName("prod-eu"), Set.of("etcd-oncall"));
-        bot.configuration.watch(new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL));
+        bot.configuration.watch(WatchSettings.of(onCall, true, WatchSettings.DEFAULT_INTERVAL));
         bot.dieAndReturn();
         saveAndWrite();
         watch();

@@ -405,7 +405,7 @@ final class History implements AutoCloseable {
     }
 
     private IncomingMessage handle(String who, String chat, boolean masked, String text) {
-        var account = new Account(chat, who, masked ? Optional.of("root") : Optional.empty());
+        var account = new Account(chat, who, masked ? Optional.of("root") : Optional.empty(), Optional.empty());
         var id = "d" + ++said;
         note(account + " says " + text);
         var place = new Place(Optional.ofNullable(ROOMS.get(chat)).orElseThrow(), id);

@@ -73,7 +73,7 @@ final class MinimalRunbook implements Runbook {
                 seen.at(),
                 seen.fingerprint(),
                 Arithmetic.of(health),
-                List.of(new HostFocus(host, UNIT, "/var/lib/etcd2")),
+                List.of(new HostFocus(host, UNIT, "/var/lib/etcd2", "")),
                 Remarks.NONE,
                 List.of(save, change));
     }

@@ -63,7 +63,7 @@ record PeopleConfiguration(Map<String, String> names, Set<String> oncall, boolea
     public Set<Account> accounts(String name) {
         return names.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(name))
-                .flatMap(entry -> CHATS.stream().map(chat -> new Account(chat, entry.getKey())))
+                .flatMap(entry -> CHATS.stream().map(chat -> Account.ofId(chat, entry.getKey())))
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

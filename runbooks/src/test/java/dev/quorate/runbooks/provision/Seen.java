@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,13 +34,13 @@ record Seen(String scheme, List<Member> members) {
     }
 
     static Member member(MemberId id, String name, Url peer, List<Url> clients) {
-        return new Member(id, name, List.of(peer), clients, false);
+        return Member.of(id, name, List.of(peer), clients, false);
     }
 
     /// Returns a copy with an unstarted learner added.
     Seen withAdded(Url peer) {
         var more = new ArrayList<>(members);
-        more.add(new Member(new MemberId(0xabcdef), "", List.of(peer), List.of(), true));
+        more.add(Member.of(new MemberId(0xabcdef), "", List.of(peer), List.of(), true));
         return new Seen(scheme, more);
     }
 
@@ -54,7 +55,7 @@ record Seen(String scheme, List<Member> members) {
     }
 
     ClusterState withoutQuorum() {
-        return state(new EndpointView.NotCurrent("no quorum behind it"));
+        return state(EndpointView.NotCurrent.of("no quorum behind it"));
     }
 
     private ClusterState state(EndpointView.Reading reading) {
@@ -71,11 +72,13 @@ record Seen(String scheme, List<Member> members) {
                     100,
                     20480,
                     20480,
-                    false);
+                    false,
+                    0,
+                    V2Store.OFF);
             views.add(new EndpointView.Answered(
                     endpoint, new Evidence(AT, endpoint.toString(), Duration.ofMillis(12)), status, reading));
         }
-        return new ClusterState(new ClusterName("prod-eu"), AT, views, List.of(), List.of());
+        return ClusterState.of(new ClusterName("prod-eu"), AT, views, List.of(), List.of());
     }
 
     HostFileRenderer.Result answer(String name, String address) {

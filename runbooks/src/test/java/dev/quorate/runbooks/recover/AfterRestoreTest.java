@@ -223,7 +223,7 @@ class AfterRestoreTest {
             });
         }
         var hosts = ALL.stream().map(number -> new Address("10.0.1." + number)).toList();
-        var seen = scene.state().with(new Lineage(List.of(), Set.of(), 0, Set.copyOf(hosts)));
+        var seen = scene.state().withLineage(Lineage.UNKNOWN.withHeldDown(Set.copyOf(hosts)));
 
         assertThat(new ClusterWithoutQuorum(scene.state()).memberHosts()).isEmpty();
         assertThat(new ClusterWithoutQuorum(seen).memberHosts()).isEqualTo(hosts);

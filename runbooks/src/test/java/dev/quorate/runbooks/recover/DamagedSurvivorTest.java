@@ -23,12 +23,12 @@ class DamagedSurvivorTest {
     void the_only_member_is_restored_and_not_started_from_a_damaged_database() {
         var scene = Scene.of(1)
                 .silent(1)
-                .snapshot(new Snapshot(Scene.AT, "/state/snapshots/prod-eu/a.db", 20_480, "00", 39))
+                .snapshot(Snapshot.of(Scene.AT, "/state/snapshots/prod-eu/a.db", 20_480, "00", 39))
                 .host(1, SceneHost::crashLoops)
                 .host(1, host -> host.end = Optional.of(new LogEnd(7, 40, 40, 7, false)))
                 .host(
                         1,
-                        host -> host.symptoms = Symptoms.NONE.saying(
+                        host -> host.symptoms = Symptoms.NONE.withLastLines(
                                 List.of("panic: assertion failed: Page expected to be: 5, but self identifies as 12")));
 
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).planned())

@@ -137,22 +137,23 @@ class DeletedKeysTest {
     @CsvSource({"0,restore keys * from before.db", "1,restore keys * from before.db;restore cluster from before.db"})
     void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss(long overLimit, String commands) {
         var keys = DeletedKeys.MAX_KEYS + overLimit + 12;
-        var counted = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
-                .with(Provenance.by(Provenance.Maker.SCHEDULE)
-                        .with(new Proof(
+        var counted = Snapshot.of(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
+                .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE)
+                        .provenBy(new Proof(
                                 Proof.Kind.READ,
                                 Scene.AT,
                                 "read",
                                 OptionalLong.of(keys),
                                 OptionalLong.of(keys),
                                 OptionalLong.of(400))));
-        var history = new KeyHistory(new KeyCount(9000, 12), 8000, Optional.empty());
-        var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
+        var history = new KeyHistory(
+                KeyCount.of(9000, 12), 8000, Optional.empty(), false, Optional.empty(), Optional.empty());
+        var vitals = Vitals.NONE.withContents(Contents.UNKNOWN.withKeys(Optional.of(history)));
         var seen = Scene.of(3)
                 .revision(9000)
                 .snapshot(counted)
                 .state()
-                .with(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
+                .withExam(Examination.NONE.withEndpoints(Map.of(Scene.client(2), vitals)));
 
         var finding = Findings.detect(seen).getFirst();
 
@@ -164,8 +165,8 @@ class DeletedKeysTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void the_snapshot_of_the_last_restore_is_offered_unless_people_have_given_it_up(boolean isGivenUp) {
-        var restored = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/restored.db", 20_512, "ab".repeat(32), 30)
-                .with(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(1)));
+        var restored = Snapshot.of(Scene.AT.minusSeconds(3600), "/snapshots/restored.db", 20_512, "ab".repeat(32), 30)
+                .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(1)));
         var accepted = Optional.of(Scene.AT.minusSeconds(600)).filter(_ -> isGivenUp);
         var uses = new RecordedSnapshotUses(
                 Map.of(),
@@ -177,16 +178,19 @@ class DeletedKeysTest {
                 List.of(),
                 0,
                 Map.of());
-        var fall = new KeyFall(new KeyCount(400, 300), new KeyCount(401, 12));
-        var history = new KeyHistory(new KeyCount(410, 12), 0, Optional.of(fall));
-        var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
+        var fall = KeyFall.between(KeyCount.of(400, 300), KeyCount.of(401, 12));
+        var history =
+                new KeyHistory(KeyCount.of(410, 12), 0, Optional.of(fall), false, Optional.empty(), Optional.empty());
+        var vitals = Vitals.NONE.withContents(Contents.UNKNOWN.withKeys(Optional.of(history)));
         var seen = Scene.of(3)
                 .revision(410)
                 .snapshot(restored)
                 .state()
-                .with(new Lineage(
-                        List.of(new ClusterId(1), Scene.CLUSTER), Set.of(Scene.CLUSTER), 0, Set.of(), Map.of(), uses))
-                .with(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
+                .withLineage(Lineage.UNKNOWN
+                        .withHad(List.of(new ClusterId(1), Scene.CLUSTER))
+                        .withOwn(Set.of(Scene.CLUSTER))
+                        .withSnapshots(uses))
+                .withExam(Examination.NONE.withEndpoints(Map.of(Scene.client(2), vitals)));
 
         var offered = RestoreReach.before(KeyLoss.in(seen).orElseThrow());
 

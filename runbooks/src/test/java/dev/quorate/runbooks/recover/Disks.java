@@ -28,7 +28,7 @@ final class Disks {
     static Consumer<SceneHost> log(long term, long index, long revision, long applied) {
         return host -> {
             host.end = Optional.of(new LogEnd(term, index, index, term, false));
-            host.database = Optional.of(new DatabaseEnd(revision, applied));
+            host.database = Optional.of(DatabaseEnd.of(revision, applied));
         };
     }
 
@@ -47,12 +47,12 @@ final class Disks {
     }
 
     static Snapshot snapshot(long revision) {
-        return new Snapshot(
+        return Snapshot.of(
                         Scene.AT.minusSeconds(600),
                         "/snapshots/at-" + revision + ".db",
                         20_512,
                         "ab".repeat(32),
                         revision)
-                .with(Provenance.by(Provenance.Maker.SCHEDULE).from(Scene.CLUSTER));
+                .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE).from(Scene.CLUSTER));
     }
 }

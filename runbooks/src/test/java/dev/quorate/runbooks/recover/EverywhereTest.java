@@ -88,7 +88,7 @@ class EverywhereTest {
     private static void empty(SceneHost host) {
         Flavor.idle(host);
         host.end = Optional.of(new LogEnd(2, 8, 7, 2, false));
-        host.database = Optional.of(new DatabaseEnd(1, 8));
+        host.database = Optional.of(DatabaseEnd.of(1, 8));
     }
 
     private static Plan recovering(Scene scene, int number) {
@@ -180,7 +180,8 @@ class EverywhereTest {
                     .host(number, host -> stopped(host, 298))
                     .host(
                             number,
-                            host -> host.database = host.database.map(stored -> stored.with(Set.of(Scene.id(4)))));
+                            host -> host.database =
+                                    host.database.map(stored -> stored.withLearners(Set.of(Scene.id(4)))));
         }
         scene.host(3, SceneHost::wiped);
         assertThat(recovering(scene, 1).steps())

@@ -150,7 +150,7 @@ class ForceNewClusterStepsTest {
     void writes_that_were_set_aside_are_counted_in_every_later_message() throws InterruptedException {
         try (var bot = loneSurvivor()) {
             var counted = "-forced on 10.0.1.1 (revision 278)";
-            bot.interceptor.setAside = Optional.of(new DatabaseEnd(278, 290));
+            bot.interceptor.setAside = Optional.of(DatabaseEnd.of(278, 290));
             bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
             bot.runs(ASK);
             bot.outcome();

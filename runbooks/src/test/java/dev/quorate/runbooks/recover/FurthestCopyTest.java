@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;
@@ -37,7 +38,7 @@ class FurthestCopyTest {
     private static void stopped(SceneHost host, long revision, long index) {
         Flavor.idle(host);
         host.end = Optional.of(new LogEnd(2, index, index - 1, 2, false));
-        host.database = Optional.of(new DatabaseEnd(revision, index));
+        host.database = Optional.of(DatabaseEnd.of(revision, index));
     }
 
     /// The other two lost their disks, came back first and founded an empty cluster under the old ids.
@@ -60,7 +61,7 @@ class FurthestCopyTest {
     void the_card_names_the_alarms_in_the_data_that_goes_on() {
         var alarms = List.of(new Alarm(Scene.id(3), Alarm.Kind.NOSPACE), new Alarm(Scene.id(1), Alarm.Kind.CORRUPT));
         var scene = allStoppedTwoEmpty()
-                .host(1, host -> host.database = host.database.map(stored -> stored.alarmed(alarms)));
+                .host(1, host -> host.database = host.database.map(stored -> stored.withAlarms(alarms)));
 
         assertThat(String.join("\n", asking("10.0.1.1", scene).plan().remarkTexts()))
                 .contains("The data has a NOSPACE alarm", "CORRUPT alarm, and 10.0.1.1 itself may be");
@@ -71,7 +72,7 @@ class FurthestCopyTest {
     void quiet_members_that_run_are_not_told_apart_by_the_index_in_their_databases() {
         var scene = SceneFactory.OLD.of(3);
         for (var number = 1; number <= 3; number++) {
-            var stored = new DatabaseEnd(290, number == 1 ? 340 : 300);
+            var stored = DatabaseEnd.of(290, number == 1 ? 340 : 300);
             scene.silent(number).host(number, host -> host.database = Optional.of(stored));
         }
 
@@ -80,14 +81,14 @@ class FurthestCopyTest {
 
     @Test
     void a_running_member_that_keeps_a_lesser_majority_from_serving_is_stopped_last() {
-        var stuck = new EndpointView.NotCurrent("it cannot read from a quorum");
+        var stuck = EndpointView.NotCurrent.of("it cannot read from a quorum");
         var scene = SceneFactory.OLD
                 .of(3)
                 .revision(91)
                 .reading(2, stuck)
                 .reading(3, stuck)
                 .silent(1)
-                .host(1, host -> host.database = Optional.of(new DatabaseEnd(817, 830)));
+                .host(1, host -> host.database = Optional.of(DatabaseEnd.of(817, 830)));
         assertThat(asking("10.0.1.1", scene).plan().steps().stream().map(Step::title))
                 .containsSequence("Stop and mask etcd2.service on 10.0.1.3", "Stop and mask etcd2.service on 10.0.1.1");
     }
@@ -222,18 +223,7 @@ class FurthestCopyTest {
     }
 
     private static EndpointView.Status old(EndpointView.Status status) {
-        return new EndpointView.Status(
-                status.clusterId(),
-                status.memberId(),
-                status.version(),
-                status.leader(),
-                status.term(),
-                61,
-                61,
-                status.dbBytes(),
-                status.dbInUseBytes(),
-                status.learner(),
-                51);
+        return status.withRaftIndex(61).withAppliedIndex(61).withRevision(51).withV2(V2Store.OFF);
     }
 
     /// The lagging one and an empty one could elect each other before the one with the data is up.
@@ -283,7 +273,7 @@ class FurthestCopyTest {
                     var index = applied + random.nextInt(4);
                     Flavor.idle(host);
                     host.end = Optional.of(new LogEnd(2 + random.nextInt(2), index, applied, 3, false));
-                    host.database = Optional.of(new DatabaseEnd(applied - 10, applied));
+                    host.database = Optional.of(DatabaseEnd.of(applied - 10, applied));
                 });
             }
             var command = Findings.detect(scene.state()).stream()
@@ -305,7 +295,7 @@ class FurthestCopyTest {
         var scene = SceneFactory.OLD.of(5);
         for (var number = 1; number <= 5; number++) {
             if (number <= 2) {
-                scene.reading(number, new EndpointView.NotCurrent("no quorum"));
+                scene.reading(number, EndpointView.NotCurrent.of("no quorum"));
             } else {
                 scene.silent(number).host(number, SceneHost::crashLoops).host(number, SceneHost::wiped);
             }
@@ -336,7 +326,7 @@ class FurthestCopyTest {
     /// While the survivor runs, it tells the others that their ids are taken. Without it they found an empty cluster.
     @Test
     void a_running_survivor_is_stopped_after_the_members_that_restart_without_data() {
-        var scene = SceneFactory.OLD.of(3).reading(1, new EndpointView.NotCurrent("no quorum"));
+        var scene = SceneFactory.OLD.of(3).reading(1, EndpointView.NotCurrent.of("no quorum"));
         for (var number = 2; number <= 3; number++) {
             scene.silent(number).host(number, SceneHost::crashLoops).host(number, SceneHost::wiped);
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// Snapshots, earlier looks and data that is set aside are copies too.
 class KeptCopiesTest {
     private static Snapshot snapshot(long revision) {
-        return new Snapshot(Scene.AT.minusSeconds(600), "/snapshots/before.db", 20_512, "ab".repeat(32), revision);
+        return Snapshot.of(Scene.AT.minusSeconds(600), "/snapshots/before.db", 20_512, "ab".repeat(32), revision);
     }
 
     private static Scene survivorAt(long revision) {

@@ -67,8 +67,8 @@ final class KnownFactsTest {
         scene.secure()
                 .host(
                         1,
-                        host -> host.database = Optional.of(new DatabaseEnd(41, 98)
-                                .withMembers(List.of(new StoredMembers.One(Scene.id(1), false, stored)))));
+                        host -> host.database = Optional.of(DatabaseEnd.of(41, 98)
+                                .withMembersAndLearners(List.of(new StoredMembers.One(Scene.id(1), false, stored)))));
 
         assertThat(new PeerUrlFinder(Scene.address(1), scene.state()).find())
                 .as(name)
@@ -138,7 +138,7 @@ final class KnownFactsTest {
                 .host(
                         1,
                         host -> host.database =
-                                Optional.of(new DatabaseEnd(41, 98).withClusterVersion(Version.parse(stored))));
+                                Optional.of(DatabaseEnd.of(41, 98).withClusterVersion(Version.parse(stored))));
 
         var plan = recover(scene).plan();
 
@@ -154,7 +154,7 @@ final class KnownFactsTest {
                 .host(3, SceneHost::crashLoops)
                 .host(3, SceneHost::wiped)
                 .version(1, "3.3.11")
-                .reading(1, new EndpointView.NotCurrent("no leader"));
+                .reading(1, EndpointView.NotCurrent.of("no leader"));
         List.of(1, 2, 3).forEach(number -> scene.host(number, KnownFactsTest::hideVersion));
 
         assertThat(recover(scene).plan().actions(Action.AddLearner.class)).isEmpty();
@@ -213,7 +213,7 @@ final class KnownFactsTest {
     }
 
     private static RunbookCall restore(Scene scene) {
-        var snapshot = new Snapshot(Scene.AT, "/var/lib/quorate/a.db", 20_480, "0".repeat(64), 41);
+        var snapshot = Snapshot.of(Scene.AT, "/var/lib/quorate/a.db", 20_480, "0".repeat(64), 41);
         return new RunbookCall(new RestoreCluster(), "restore cluster from a.db", scene.snapshot(snapshot));
     }
 }

@@ -46,7 +46,7 @@ final class MovedMembersTest {
         IntStream.rangeClosed(1, 3)
                 .forEach(number -> scene.host(number, host -> {
                     listens(host, "");
-                    host.database = Optional.of(new DatabaseEnd(40, 90).withMembers(listed));
+                    host.database = Optional.of(DatabaseEnd.of(40, 90).withMembersAndLearners(listed));
                 }));
         return scene;
     }
@@ -82,7 +82,7 @@ final class MovedMembersTest {
                 .of(3)
                 .gone(2)
                 .gone(3)
-                .member(1, new Member(Scene.id(1), "node1", List.of(listed), List.of(Scene.client(1)), false));
+                .member(1, Member.of(Scene.id(1), "node1", List.of(listed), List.of(Scene.client(1)), false));
 
         assertThat(new Trial(recovery(stopped(3)), 1, alone.state()).probes())
                 .contains(new Probe.Connection(Scene.address(2), Scene.peer(1)))
@@ -101,7 +101,7 @@ final class MovedMembersTest {
 
         scene.member(
                 2,
-                new Member(
+                Member.of(
                         Scene.id(2),
                         "node2",
                         List.of(Url.parse(old(2)).orElseThrow()),
@@ -120,7 +120,7 @@ final class MovedMembersTest {
                 .host(1, host -> listens(host, ""))
                 .member(
                         1,
-                        new Member(
+                        Member.of(
                                 Scene.id(1),
                                 "pg1",
                                 List.of(new Url("http", "localhost", 2380)),

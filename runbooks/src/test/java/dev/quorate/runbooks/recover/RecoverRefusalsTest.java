@@ -74,7 +74,7 @@ class RecoverRefusalsTest {
                         "a lost host whose etcd answers",
                         FROM + " lost 10.0.1.3",
                         RecoverPlansTest.gone(SceneFactory.OLD.of(3).silent(1).silent(2), 3)
-                                .reading(3, new EndpointView.NotCurrent("it cannot read from a quorum")),
+                                .reading(3, EndpointView.NotCurrent.of("it cannot read from a quorum")),
                         "I could not stop it"));
     }
 
@@ -127,7 +127,10 @@ class RecoverRefusalsTest {
                 no(
                         "a foreign manager",
                         FROM,
-                        lone().host(2, host -> host.owner = Optional.of(new HostView.Foreign("kubelet"))),
+                        lone().host(
+                                        2,
+                                        host -> host.owner =
+                                                Optional.of(new HostView.Foreign("kubelet", Optional.empty()))),
                         "use the tool that set up this etcd"),
                 no(
                         "a full disk on one that is to join",

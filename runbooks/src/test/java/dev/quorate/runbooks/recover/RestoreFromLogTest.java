@@ -50,17 +50,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The cards, the advice and the findings of a cluster with a change log.
 class RestoreFromLogTest {
     private static final SceneFactory DRAWING = new SceneFactory(Flavor.ETCD2, "http", "3.5.16");
-    private static final Snapshot BASE = new Snapshot(minutesAgo(90), "prod-eu/base.db", 20_512, "5e".repeat(32), 40)
-            .with(Provenance.by(Provenance.Maker.SCHEDULE).from(Scene.CLUSTER).withKeyCount(new KeyCount(40, 5000)));
-    private static final Deletion WIPE = new Deletion(Scene.CLUSTER, 800, 810, 4900, minutesAgo(10));
+    private static final Snapshot BASE = Snapshot.of(minutesAgo(90), "prod-eu/base.db", 20_512, "5e".repeat(32), 40)
+            .withProvenance(
+                    Provenance.by(Provenance.Maker.SCHEDULE).from(Scene.CLUSTER).withKeyCount(KeyCount.of(40, 5000)));
+    private static final Deletion WIPE = new Deletion(Scene.CLUSTER, 800, 810, 4900, minutesAgo(10), 0);
 
     private static Instant minutesAgo(int minutes) {
         return Scene.AT.minus(Duration.ofMinutes(minutes));
     }
 
     private static Snapshot replayed(long revision, int minutes) {
-        return new Snapshot(minutesAgo(minutes), "prod-eu/replayed.db", 20_512, "6f".repeat(32), revision)
-                .with(Provenance.by(Provenance.Maker.REPLAY).from(Scene.CLUSTER));
+        return Snapshot.of(minutesAgo(minutes), "prod-eu/replayed.db", 20_512, "6f".repeat(32), revision)
+                .withProvenance(Provenance.by(Provenance.Maker.REPLAY).from(Scene.CLUSTER));
     }
 
     /// From `BASE` up to revision 1000, two minutes ago.
@@ -88,10 +89,11 @@ class RestoreFromLogTest {
 
     /// The counts only show that the keys went between the revisions 700 and 900.
     private static Scene afterDeletion(Deletion... deletions) {
-        var fall = new KeyFall(new KeyCount(700, 5000), new KeyCount(900, 100));
-        var history = new KeyHistory(new KeyCount(1005, 100), 950, Optional.of(fall));
-        var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
-        return serving(deletions).exam(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
+        var fall = KeyFall.between(KeyCount.of(700, 5000), KeyCount.of(900, 100));
+        var history = new KeyHistory(
+                KeyCount.of(1005, 100), 950, Optional.of(fall), false, Optional.empty(), Optional.empty());
+        var vitals = Vitals.NONE.withContents(Contents.UNKNOWN.withKeys(Optional.of(history)));
+        return serving(deletions).exam(Examination.NONE.withEndpoints(Map.of(Scene.client(2), vitals)));
     }
 
     private static String card(String source, Scene scene) {
@@ -182,7 +184,7 @@ class RestoreFromLogTest {
 
     @Test
     void after_a_deletion_the_advice_is_the_last_revision_before_it() {
-        var small = new Deletion(Scene.CLUSTER, 720, 721, 30, minutesAgo(20));
+        var small = new Deletion(Scene.CLUSTER, 720, 721, 30, minutesAgo(20), 0);
 
         assertThat(advice(afterDeletion(small, WIPE))).containsExactly("restore keys * from 800");
         assertThat(advice(afterDeletion(small))).containsExactly("restore keys * from 700");
@@ -202,7 +204,7 @@ class RestoreFromLogTest {
     @Test
     void the_advice_goes_back_first_if_the_keys_of_kubernetes_were_wiped() {
         var seen = wiped(WIPE).snapshot(counted(replayed(1000, 3), 100), BASE).state();
-        var withClients = seen.with(seen.lineage().with(new Clients(true, List.of(), false, false)));
+        var withClients = seen.withLineage(seen.lineage().withClients(new Clients(true, List.of(), false, false)));
 
         assertThat(Survey.of(withClients).findRestore())
                 .map(RestoreReach::revision)
@@ -212,7 +214,7 @@ class RestoreFromLogTest {
 
     @Test
     void the_advice_goes_back_first_if_nothing_was_written_after_the_deletion() {
-        var last = new Deletion(Scene.CLUSTER, 999, 1000, 4900, minutesAgo(3));
+        var last = new Deletion(Scene.CLUSTER, 999, 1000, 4900, minutesAgo(3), 0);
 
         assertThat(advice(wiped(last).snapshot(counted(replayed(1000, 3), 100), BASE)))
                 .containsExactly("restore cluster from 999", "restore cluster from 1000");
@@ -230,12 +232,12 @@ class RestoreFromLogTest {
 
     @Test
     void the_users_of_a_replay_are_those_of_its_snapshot() {
-        var file = replayed(1000, 3).with(new SnapshotLogin.Works());
+        var file = replayed(1000, 3).withLogin(new SnapshotLogin.Works());
         var history = new Provenance.History(false, Optional.empty(), Optional.of(BASE.at()));
 
         assertThat(card(
                         "replayed.db",
-                        wiped().snapshot(file.with(file.provenance().with(history)), BASE)))
+                        wiped().snapshot(file.withProvenance(file.provenance().withHistory(history)), BASE)))
                 .contains("roles go back to the snapshot of 2026-11-22 00:41:40 UTC");
     }
 
@@ -250,7 +252,7 @@ class RestoreFromLogTest {
     }
 
     private static Snapshot counted(Snapshot file, long keys) {
-        return file.with(file.provenance().withKeyCount(new KeyCount(file.revision(), keys)));
+        return file.withProvenance(file.provenance().withKeyCount(KeyCount.of(file.revision(), keys)));
     }
 
     @Test
@@ -273,8 +275,8 @@ class RestoreFromLogTest {
                 .revision(600)
                 .changeLog(log(List.of(broken)))
                 .state()
-                .with(Optional.of(lost))
-                .with(Lineage.of(Scene.CLUSTER).with(new Continuity.Broken(open)));
+                .withBefore(Optional.of(lost))
+                .withLineage(Lineage.of(Scene.CLUSTER).withContinuity(new Continuity.Broken(open)));
 
         var findings = Findings.detectWithSnapshots(seen);
 

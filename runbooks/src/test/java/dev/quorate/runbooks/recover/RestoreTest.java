@@ -39,7 +39,7 @@ class RestoreTest {
     }
 
     static Snapshot snapshot(long bytes) {
-        return new Snapshot(
+        return Snapshot.of(
                 Scene.AT.minus(Duration.ofMinutes(90)),
                 "prod-eu/prod-eu-20261122T004140Z.db",
                 bytes,

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.runbooks.stage.Golden;
@@ -174,7 +175,7 @@ final class SplitRecoveryTest {
     @Test
     void a_member_of_another_cluster_is_not_stopped() {
         var strangers = Stream.of(3, 8, 9)
-                .map(number -> new Member(Scene.id(number), "other", List.of(Scene.peer(number)), List.of(), false))
+                .map(number -> Member.of(Scene.id(number), "other", List.of(Scene.peer(number)), List.of(), false))
                 .toList();
         var scene = SceneFactory.OLD
                 .of(3)
@@ -182,7 +183,18 @@ final class SplitRecoveryTest {
                 .status(
                         3,
                         was -> new EndpointView.Status(
-                                was.clusterId(), was.memberId(), was.version(), Scene.id(8), 2, 9, 9, 0, 0, false, 7));
+                                was.clusterId(),
+                                was.memberId(),
+                                was.version(),
+                                Scene.id(8),
+                                2,
+                                9,
+                                9,
+                                0,
+                                0,
+                                false,
+                                7,
+                                V2Store.OFF));
 
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
                         .refusal()

@@ -234,10 +234,9 @@ final class SurveyTest {
     }
 
     private static Snapshot counted(long revision, long keys) {
-        var file = new Snapshot(Scene.AT.minusSeconds(1000 - revision), "/" + revision + ".db", 1, "sum", revision);
-        return file.with(Provenance.by(Provenance.Maker.SCHEDULE)
-                .from(Scene.CLUSTER)
-                .withKeyCount(new KeyCount(revision, keys)));
+        var file = Snapshot.of(Scene.AT.minusSeconds(1000 - revision), "/" + revision + ".db", 1, "sum", revision);
+        return file.withProvenance(
+                Provenance.by(Provenance.Maker.SCHEDULE).from(Scene.CLUSTER).withKeyCount(KeyCount.of(revision, keys)));
     }
 
     private static Scene down(Consumer<SceneHost> first, Consumer<SceneHost> second, Consumer<SceneHost> third) {
@@ -262,7 +261,7 @@ final class SurveyTest {
     }
 
     private static ClusterState withBackup(Scene scene, String path, long revision) {
-        return scene.state().beside(List.of(new AsideCopy(Scene.address(2), path, revision)));
+        return scene.state().withAside(List.of(AsideCopy.of(Scene.address(2), path, revision)));
     }
 
     /// The snapshot has revision 5000. Then the cluster was emptied, and went on up to this revision.
@@ -277,21 +276,27 @@ final class SurveyTest {
                 List.of(),
                 0,
                 Map.of());
-        return seen.with(Optional.of(new Sighting(Scene.CLUSTER, revision, revision + 9, Scene.AT.minusSeconds(60))))
-                .with(new Lineage(List.of(Scene.CLUSTER), Set.of(Scene.CLUSTER), 5000, Set.of(), Map.of(), uses));
+        return seen.withBefore(
+                        Optional.of(new Sighting(Scene.CLUSTER, revision, revision + 9, Scene.AT.minusSeconds(60))))
+                .withLineage(Lineage.UNKNOWN
+                        .withHad(List.of(Scene.CLUSTER))
+                        .withOwn(Set.of(Scene.CLUSTER))
+                        .withReached(5000)
+                        .withSnapshots(uses));
     }
 
     /// The bot has last seen revision 300.
     private static ClusterState setAsideByHand(String label, long revision) {
         var seen = down(EMPTY, EMPTY, EMPTY).snapshot(snapshot(200)).state();
         var last = new Sighting(Scene.CLUSTER, 300, 310, Scene.AT.minusSeconds(60));
-        var backup = new AsideCopy(Scene.address(2), "/var/lib/etcd2/member." + label, new DatabaseEnd(revision, 310));
-        return seen.with(Optional.of(last)).with(seen.lineage().with(last)).beside(List.of(backup));
+        var backup = AsideCopy.of(Scene.address(2), "/var/lib/etcd2/member." + label, DatabaseEnd.of(revision, 310));
+        return seen.withBefore(Optional.of(last))
+                .withLineage(seen.lineage().withSighting(last))
+                .withAside(List.of(backup));
     }
 
     private static ClusterState servedFrom(String path, ClusterState seen) {
-        return seen.with(
-                seen.lineage().with(new DataTrail(Map.of(Scene.address(1), path), Optional.empty(), Optional.empty())));
+        return seen.withLineage(seen.lineage().withTrail(DataTrail.NONE.withFolders(Map.of(Scene.address(1), path))));
     }
 
     /// The container on 1 has served from /srv/old, and now has this volume at /data. No data directory was read.
@@ -299,8 +304,8 @@ final class SurveyTest {
         var command = dataDir.isEmpty() ? List.of("etcd") : List.of("etcd", "--data-dir=" + dataDir);
         var mounts = new TreeMap<>(Map.of("/data", volume));
         var scene = emptied(0).snapshot(snapshot(80)).host(1, host -> {
-            host.container =
-                    Optional.of(new Container("docker", "etcd", command, new TreeMap<>(), mounts, List.of(), ""));
+            host.container = Optional.of(
+                    new Container("docker", "etcd", command, new TreeMap<>(), mounts, List.of(), "", List.of()));
             host.dataKnown = false;
         });
         return servedFrom("/srv/old", scene.state());
@@ -310,8 +315,8 @@ final class SurveyTest {
         var open = seen.lineage().continuity().openBreak().orElseThrow();
         var lost = new LostHistory(
                 HistoryMark.of(open.lost()), open.found(), open.latest(), open.sign(), open.fork(), Set.of());
-        return seen.with(seen.lineage()
-                .with(new Continuity.Broken(lost.sharedUpTo(revision).toBreak(Optional.empty()))));
+        return seen.withLineage(seen.lineage()
+                .withContinuity(new Continuity.Broken(lost.sharedUpTo(revision).toBreak(Optional.empty()))));
     }
 
     /// Pods that crash for a reason that nobody knows, with claims of these ages.

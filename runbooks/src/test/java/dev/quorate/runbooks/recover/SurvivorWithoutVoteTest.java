@@ -43,9 +43,9 @@ class SurvivorWithoutVoteTest {
 
     private static void holds(SceneHost host, LogEnd end, long lastWrite) {
         host.end = Optional.of(end);
-        host.database = Optional.of(new DatabaseEnd(298, 310)
-                .withMembers(List.of(entry(1, false), entry(3, false)))
-                .logged(Optional.of(new LogEntry(2, lastWrite, 0))));
+        host.database = Optional.of(DatabaseEnd.of(298, 310)
+                .withMembersAndLearners(List.of(entry(1, false), entry(3, false)))
+                .withLastWrite(Optional.of(new LogEntry(2, lastWrite, 0))));
     }
 
     private static StoredMembers.One entry(int number, boolean learner) {
@@ -59,7 +59,7 @@ class SurvivorWithoutVoteTest {
                 .host(
                         2,
                         host -> host.database = host.database.map(
-                                stored -> stored.withMembers(List.of(entry(1, false), entry(2, true))))));
+                                stored -> stored.withMembersAndLearners(List.of(entry(1, false), entry(2, true))))));
 
         assertThat(plan.clusterId()).isEqualTo(Scene.CLUSTER);
         assertThat(plan.steps())

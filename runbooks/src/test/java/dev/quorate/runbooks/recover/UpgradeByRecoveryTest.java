@@ -74,7 +74,7 @@ final class UpgradeByRecoveryTest {
                 .host(
                         1,
                         host -> host.database =
-                                Optional.of(new DatabaseEnd(40, 90).withClusterVersion(Version.parse("3.4.0"))));
+                                Optional.of(DatabaseEnd.of(40, 90).withClusterVersion(Version.parse("3.4.0"))));
         var call = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene);
         var known = call.plan();
         scene.host(1, host -> host.installed = Optional.empty());
@@ -100,7 +100,7 @@ final class UpgradeByRecoveryTest {
     void a_late_3_4_starts_in_a_cluster_of_3_5_only_with_its_flag() {
         var scene = Scene.of(3).host(1, host -> {
             host.installed = Version.parse("3.4.37");
-            host.database = Optional.of(new DatabaseEnd(40, 90).withClusterVersion(Version.parse("3.5.0")));
+            host.database = Optional.of(DatabaseEnd.of(40, 90).withClusterVersion(Version.parse("3.5.0")));
         });
         var start = StartRequest.toRejoin(Scene.address(1), scene.state());
         assertThat(StartGate.judgeForPlanning(start, scene.state())).isInstanceOf(StartVerdict.Unsafe.class);

@@ -57,7 +57,8 @@ public final class CertificateFiles {
         var seen = Scene.of(3)
                 .secure()
                 .state()
-                .with(Examination.NONE.with(new ClusterCertificates(Optional.of("renew-etcd"), ofBot(200), hosts)));
+                .withExam(Examination.NONE.withCertificates(
+                        new ClusterCertificates(Optional.of("renew-etcd"), ofBot(200), hosts)));
         return (Plan) new RenewCertificates().plan(ASK, seen);
     }
 

@@ -86,7 +86,8 @@ final class RenewCertificatesTest {
                 "--cert-file=" + PKI + "/etcd/server.crt",
                 "--trusted-ca-file=" + PKI + "/etcd/ca.crt");
         var mounts = new TreeMap<>(Map.of(PKI + "/etcd", PKI + "/etcd", "/var/lib/etcd", "/var/lib/etcd"));
-        var pod = new Container("kubelet", "etcd:3.5.16", words, new TreeMap<>(), mounts, List.of(), "spec: {}");
+        var pod = new Container(
+                "kubelet", "etcd:3.5.16", words, new TreeMap<>(), mounts, List.of(), "spec: {}", List.of());
         var unit = new HostView.UnitFacts(
                 Container.KUBELET,
                 "/usr/lib/systemd/system/kubelet.service",
@@ -117,7 +118,7 @@ final class RenewCertificatesTest {
     private ClusterState seen() {
         var hosts = new HashMap<Address, HostCertificates>();
         files.forEach((number, host) -> hosts.put(Scene.address(number), host.read(Scene.AT)));
-        return scene.state().with(Examination.NONE.with(new ClusterCertificates(command, own, hosts)));
+        return scene.state().withExam(Examination.NONE.withCertificates(new ClusterCertificates(command, own, hosts)));
     }
 
     private Planned planned() {

@@ -45,7 +45,8 @@ final class RenewalRunTest {
                     was.rooms(),
                     was.id(),
                     was.manager(),
-                    Optional.of("renew"));
+                    Optional.of("renew"),
+                    false);
             return List.of(new TestCluster(inventory, entry.etcd(), new Hosts()));
         };
         bot.dieAndReturn();

@@ -95,7 +95,7 @@ class EngineTest {
         try (var bot = broken(3)) {
             var plan = bot.plan(ASK);
             var told = bot.told();
-            bot.says(new Account("slack", "U1"), "approve " + plan);
+            bot.says(Account.ofId("slack", "U1"), "approve " + plan);
             bot.chat.await(_ -> bot.told() > told, Await.DEADLINE);
             assertThat(bot.chat.told().get(told).notice().text()).contains("approve their own plan");
             assertThat(bot.refusal("dave", "approve " + plan)).contains("dave is not in etcd-oncall.");

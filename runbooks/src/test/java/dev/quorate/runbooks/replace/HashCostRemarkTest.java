@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
-import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,18 +20,7 @@ class HashCostRemarkTest {
     }
 
     private static EndpointView.Status inUse(EndpointView.Status now, long bytes) {
-        return new EndpointView.Status(
-                now.clusterId(),
-                now.memberId(),
-                now.version(),
-                now.leader(),
-                now.term(),
-                now.raftIndex(),
-                now.appliedIndex(),
-                bytes,
-                bytes,
-                now.learner(),
-                now.revision());
+        return now.withDbBytes(bytes).withDbInUseBytes(bytes).withV2(V2Store.OFF);
     }
 
     /// By default systemd allows 90 s for a start, and then starts the unit again.
@@ -45,10 +33,7 @@ class HashCostRemarkTest {
     private static String dropIn(long startSeconds) {
         var scene = SceneFactory.OLD
                 .dead(3, 2)
-                .host(
-                        2,
-                        host -> host.symptoms =
-                                new Symptoms(List.of(), new TreeSet<>(), "", startSeconds, new TreeSet<>(), List.of()));
+                .host(2, host -> host.symptoms = Symptoms.NONE.withStartSeconds(startSeconds));
         return new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                 .plan().steps().stream()
                         .flatMap(step -> step.action() instanceof Action.WriteDropIn written

@@ -82,7 +82,7 @@ class ReplacePlansTest {
         var wrong = new DataHash.Hashed(41, 0, 0x0badf00dL);
         var seen = Scene.of(3).alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT).state();
         Map<MemberId, DataHash> hashes = Map.of(Scene.id(1), wrong, Scene.id(2), right, Scene.id(3), right);
-        Golden.matches("replace-corrupt", PlanText.of(plan("10.0.1.1", seen.with(hashes))));
+        Golden.matches("replace-corrupt", PlanText.of(plan("10.0.1.1", seen.withHashes(hashes))));
     }
 
     @Test
@@ -121,7 +121,7 @@ class ReplacePlansTest {
 
     @Test
     void a_sick_leader_that_still_answers_hands_over_the_lead_first() {
-        var scene = Scene.of(3).leads(2).reading(2, new EndpointView.NotCurrent("it cannot read from a quorum"));
+        var scene = Scene.of(3).leads(2).reading(2, EndpointView.NotCurrent.of("it cannot read from a quorum"));
         var plan = plan("node2", scene.state());
         assertThat(plan.steps().get(1).action()).isEqualTo(new Action.MoveLeader(Scene.id(2), Scene.id(1)));
         Golden.matches("replace-sick-leader", PlanText.of(plan));
@@ -131,7 +131,7 @@ class ReplacePlansTest {
     @Test
     void a_member_with_two_peer_urls_is_added_with_the_one_that_its_settings_name() {
         var second = new Url("http", "10.9.0.2", 2380);
-        var member = new Member(Scene.id(2), "node2", List.of(Scene.peer(2), second), List.of(Scene.client(2)), false);
+        var member = Member.of(Scene.id(2), "node2", List.of(Scene.peer(2), second), List.of(Scene.client(2)), false);
         var plan = plan("node2", dead(3).member(2, member).state());
         assertThat(plan.steps()).extracting(Step::action).contains(new Action.AddLearner(Scene.peer(2)));
         assertThat(dropIn(plan)).contains("node2=" + Scene.peer(2)).doesNotContain(second.toString());

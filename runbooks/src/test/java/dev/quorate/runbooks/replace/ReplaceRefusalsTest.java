@@ -70,7 +70,7 @@ class ReplaceRefusalsTest {
 
     /// Returns a different member that has the URLs of node 1.
     private static Member stranger() {
-        return new Member(Scene.id(9), "node9", List.of(Scene.peer(1)), List.of(Scene.client(1)), false);
+        return Member.of(Scene.id(9), "node9", List.of(Scene.peer(1)), List.of(Scene.client(1)), false);
     }
 
     private static void inVariable(SceneHost host, String flags) {
@@ -105,7 +105,7 @@ class ReplaceRefusalsTest {
                 no(
                         "no quorum",
                         "10.0.1.2",
-                        dead().silent(3).reading(1, new EndpointView.NotCurrent("it cannot read from a quorum")),
+                        dead().silent(3).reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum")),
                         "The cluster has no quorum"),
                 no(
                         "blind",
@@ -141,7 +141,7 @@ class ReplaceRefusalsTest {
                         "may not use sudo"),
                 onHost(
                         "a foreign manager",
-                        host -> host.owner = Optional.of(new HostView.Foreign("kubelet")),
+                        host -> host.owner = Optional.of(new HostView.Foreign("kubelet", Optional.empty())),
                         "use the tool that set up this etcd"),
                 onHost(
                         "no unit",

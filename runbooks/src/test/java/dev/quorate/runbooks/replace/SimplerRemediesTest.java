@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.runbooks.grow.AddMember;
@@ -63,7 +64,7 @@ class SimplerRemediesTest {
                 host -> {
                     host.wiped();
                     host.symptoms =
-                            new Symptoms(List.of(mount), new TreeSet<>(), "exit-code", 0, new TreeSet<>(), List.of());
+                            Symptoms.NONE.withAbsentMounts(List.of(mount)).withResult("exit-code");
                 },
                 key);
     }
@@ -72,7 +73,7 @@ class SimplerRemediesTest {
     private static Refused says(String name, String line, String key) {
         return onHost(
                 name,
-                host -> host.symptoms = Symptoms.NONE.saying(List.of(
+                host -> host.symptoms = Symptoms.NONE.withLastLines(List.of(
                         "listen tcp 0.0.0.0:1: bind: address already in use",
                         "Starting etcd2.service - etcd2...",
                         line,
@@ -81,7 +82,7 @@ class SimplerRemediesTest {
     }
 
     private static void ended(SceneHost host, String result, long startSeconds) {
-        host.symptoms = new Symptoms(List.of(), new TreeSet<>(), result, startSeconds, new TreeSet<>(), List.of());
+        host.symptoms = Symptoms.NONE.withResult(result).withStartSeconds(startSeconds);
     }
 
     static Stream<Refused> cases() {
@@ -110,7 +111,7 @@ class SimplerRemediesTest {
                         "no quorum for want of disks",
                         dead().silent(3)
                                 .host(3, SceneHost::crashLoops)
-                                .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                                .reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                                 .host(2, SimplerRemediesTest::unmounted)
                                 .host(3, SimplerRemediesTest::unmounted),
                         "is not mounted on 10.0.1.2"),
@@ -120,45 +121,33 @@ class SimplerRemediesTest {
                         "recover cluster from 10.0.1.1",
                         dead().silent(3)
                                 .host(3, SceneHost::crashLoops)
-                                .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                                .reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                                 .host(2, SimplerRemediesTest::unmounted)
                                 .host(3, SimplerRemediesTest::unmounted),
                         "is not mounted on 10.0.1.2"));
     }
 
     private static void unmounted(SceneHost host) {
-        host.symptoms = new Symptoms(
-                List.of(new Symptoms.AbsentMount("/dev/sdb1", "/var/lib/etcd2", "", true)),
-                new TreeSet<>(),
-                "success",
-                0,
-                new TreeSet<>(),
-                List.of());
+        host.symptoms = Symptoms.NONE
+                .withAbsentMounts(List.of(new Symptoms.AbsentMount("/dev/sdb1", "/var/lib/etcd2", "", true)))
+                .withResult("success");
     }
 
     private static Stream<Refused> data() {
         return Stream.of(
                 onHost(
                         "data that belongs to root",
-                        host -> host.symptoms = new Symptoms(
-                                List.of(),
-                                new TreeSet<>(List.of("etcd", "root")),
-                                "exit-code",
-                                0,
-                                new TreeSet<>(),
-                                List.of()),
+                        host -> host.symptoms = Symptoms.NONE
+                                .withOwners(new TreeSet<>(List.of("etcd", "root")))
+                                .withResult("exit-code"),
                         "`fix owner on 10.0.1.2`"),
                 onHost(
                         "data that belongs to root, and all of it is known to the others",
                         host -> {
                             host.end = Optional.of(new LogEnd(7, 40, 40, 7, false));
-                            host.symptoms = new Symptoms(
-                                    List.of(),
-                                    new TreeSet<>(List.of("root")),
-                                    "exit-code",
-                                    0,
-                                    new TreeSet<>(),
-                                    List.of());
+                            host.symptoms = Symptoms.NONE
+                                    .withOwners(new TreeSet<>(List.of("root")))
+                                    .withResult("exit-code");
                         },
                         "`fix owner on 10.0.1.2`"),
                 replacing(
@@ -205,24 +194,20 @@ class SimplerRemediesTest {
                         "a script that a shell is given",
                         host -> {
                             host.arguments = List.of("/bin/sh", "-e", "/opt/bin/run-etcd");
-                            host.symptoms = new Symptoms(
-                                    List.of(),
-                                    new TreeSet<>(),
-                                    "signal",
-                                    0,
-                                    new TreeSet<>(List.of("--initial-cluster")),
-                                    List.of());
+                            host.symptoms = Symptoms.NONE
+                                    .withResult("signal")
+                                    .withScriptFlags(new TreeSet<>(List.of("--initial-cluster")));
                         },
                         "/opt/bin/run-etcd, which etcd2.service runs on 10.0.1.2, is a script"),
                 overTls(
                         "a certificate for the others that has expired",
-                        host -> host.symptoms =
-                                Symptoms.NONE.showing(shown(Scene.AT.minus(Duration.ofDays(1)), "10.0.1.2")),
+                        host -> host.symptoms = Symptoms.NONE.withCertificate(
+                                Optional.of(shown(Scene.AT.minus(Duration.ofDays(1)), "10.0.1.2"))),
                         "expired on 2026-11-21 02:11:40 UTC"),
                 overTls(
                         "a certificate for the others that is another host's",
-                        host -> host.symptoms =
-                                Symptoms.NONE.showing(shown(Scene.AT.plus(Duration.ofDays(1)), "10.0.1.9")),
+                        host -> host.symptoms = Symptoms.NONE.withCertificate(
+                                Optional.of(shown(Scene.AT.plus(Duration.ofDays(1)), "10.0.1.9"))),
                         "is for 10.0.1.9 and not for 10.0.1.2"),
                 Refused.no(
                         "certificates that have expired everywhere",
@@ -243,20 +228,20 @@ class SimplerRemediesTest {
                         "a script with flags of its own",
                         host -> {
                             host.arguments = List.of("/opt/bin/run-etcd");
-                            host.symptoms = new Symptoms(
-                                    List.of(),
-                                    new TreeSet<>(),
-                                    "signal",
-                                    0,
-                                    new TreeSet<>(List.of("--initial-cluster-state", "--name")),
-                                    List.of());
+                            host.symptoms = Symptoms.NONE
+                                    .withResult("signal")
+                                    .withScriptFlags(new TreeSet<>(List.of("--initial-cluster-state", "--name")));
                         },
                         "ETCD_INITIAL_CLUSTER_STATE=VALUE"));
     }
 
     private static Symptoms.Certificate shown(Instant until, String name) {
         return new Symptoms.Certificate(
-                "/etc/ssl/peer.pem", until.minus(Duration.ofDays(365)), until, new TreeSet<>(List.of(name)));
+                "/etc/ssl/peer.pem",
+                until.minus(Duration.ofDays(365)),
+                until,
+                new TreeSet<>(List.of(name)),
+                Optional.empty());
     }
 
     /// All members run, but none can reach another.
@@ -264,11 +249,11 @@ class SimplerRemediesTest {
         var scene = Scene.of(3);
         for (var number = 1; number <= 3; number++) {
             var name = "10.0.1." + number;
-            scene.reading(number, new EndpointView.NotCurrent("it cannot read from a quorum"))
+            scene.reading(number, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                     .host(
                             number,
-                            host -> host.symptoms =
-                                    Symptoms.NONE.showing(shown(Scene.AT.minus(Duration.ofDays(1)), name)));
+                            host -> host.symptoms = Symptoms.NONE.withCertificate(
+                                    Optional.of(shown(Scene.AT.minus(Duration.ofDays(1)), name))));
         }
         return scene;
     }
@@ -301,17 +286,7 @@ class SimplerRemediesTest {
     }
 
     private static EndpointView.Status behind(EndpointView.Status now) {
-        return new EndpointView.Status(
-                now.clusterId(),
-                now.memberId(),
-                now.version(),
-                now.leader(),
-                now.term(),
-                now.raftIndex(),
-                10,
-                now.dbBytes(),
-                now.dbInUseBytes(),
-                now.learner());
+        return now.withAppliedIndex(10).withRevision(0).withV2(V2Store.OFF);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -344,7 +319,7 @@ class SimplerRemediesTest {
     void a_member_whose_own_files_are_missing_is_replaced() {
         var damaged = dead().host(
                         2,
-                        host -> host.symptoms = Symptoms.NONE.saying(List.of(
+                        host -> host.symptoms = Symptoms.NONE.withLastLines(List.of(
                                 "Starting etcd2.service - etcd2...",
                                 "open /var/lib/etcd2/member/snap/0000000000000007.snap.db: no such file or"
                                         + " directory")));

@@ -23,7 +23,7 @@ class StaticListTest {
                     host.crashLoops();
                     host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), new ClusterId(77)));
                     host.end = Optional.of(new LogEnd(term, 3, 3, term, false));
-                    host.database = Optional.of(new DatabaseEnd(revision, 3));
+                    host.database = Optional.of(DatabaseEnd.of(revision, 3));
                 }));
     }
 

@@ -8,12 +8,14 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -135,7 +137,7 @@ final class Members {
             return;
         }
         if (disk.up) {
-            scene.reading(disk.number, new EndpointView.NotCurrent("it cannot read from a quorum"))
+            scene.reading(disk.number, EndpointView.NotCurrent.of("it cannot read from a quorum"))
                     .status(disk.number, status -> status(disk, status));
             return;
         }
@@ -148,32 +150,24 @@ final class Members {
                             var index = FOUNDING + disk.log.size();
                             host.end = Optional.of(
                                     new LogEnd(disk.term(), index, FOUNDING + disk.committed, disk.term(), false));
-                            host.database = Optional.of(
-                                    new DatabaseEnd(1 + disk.committed, FOUNDING + disk.committed, newest(disk))
-                                            .with(shared(disk)));
+                            host.database = Optional.of(DatabaseEnd.of(1 + disk.committed, FOUNDING + disk.committed)
+                                    .withNewest(newest(disk))
+                                    .withShared(shared(disk)));
                         });
     }
 
     private static EndpointView.Status status(Disk disk, EndpointView.Status status) {
         var index = FOUNDING + disk.committed;
-        return new EndpointView.Status(
-                status.clusterId(),
-                status.memberId(),
-                status.version(),
-                status.leader(),
-                status.term(),
-                index,
-                index,
-                status.dbBytes(),
-                status.dbInUseBytes(),
-                status.learner(),
-                1 + disk.committed);
+        return status.withRaftIndex(index)
+                .withAppliedIndex(index)
+                .withRevision(1 + disk.committed)
+                .withV2(V2Store.OFF);
     }
 
     private static Optional<StoredChange> newest(Disk disk) {
         return disk.committed == 0
                 ? Optional.empty()
-                : Optional.of(new StoredChange("6b", 1 + disk.committed, 1 + disk.committed));
+                : Optional.of(new StoredChange("6b", 1 + disk.committed, 1 + disk.committed, new TreeMap<>()));
     }
 
     private Shared shared(Disk disk) {

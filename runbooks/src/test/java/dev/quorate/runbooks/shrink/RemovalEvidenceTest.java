@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Contents.Followers;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Examination;
@@ -74,9 +73,9 @@ class RemovalEvidenceTest {
     }
 
     private static Scene told(Scene scene, Followers followers, List<Metrics> samples, Contact port) {
-        var leader = Vitals.NONE.sampled(samples).holding(Contents.UNKNOWN.withFollowers(followers));
-        var silent = new Vitals(Credentials.NONE, port, Optional.empty(), List.of());
-        return scene.exam(new Examination(Map.of(), Map.of(Scene.client(1), leader, Scene.client(4), silent)));
+        var leader = Vitals.NONE.withSamples(samples).withContents(Contents.UNKNOWN.withFollowers(followers));
+        var silent = Vitals.NONE.withClientPort(port);
+        return scene.exam(Examination.NONE.withEndpoints(Map.of(Scene.client(1), leader, Scene.client(4), silent)));
     }
 
     private static Scene told(Scene scene, Followers followers, List<Metrics> samples) {

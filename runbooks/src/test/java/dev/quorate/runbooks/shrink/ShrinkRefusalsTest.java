@@ -73,7 +73,7 @@ class ShrinkRefusalsTest {
                         "would keep running"),
                 onHost(
                         "a foreign manager",
-                        host -> host.owner = Optional.of(new HostView.Foreign("kubelet")),
+                        host -> host.owner = Optional.of(new HostView.Foreign("kubelet", Optional.empty())),
                         "use the tool that set up this etcd"),
                 onHost(
                         "the log of another member",

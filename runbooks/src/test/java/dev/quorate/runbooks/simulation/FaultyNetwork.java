@@ -46,7 +46,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
         process.takes(world.latencies.look());
         world.checker.looked(endpoint);
         return world.isCutOff(endpoint.address())
-                ? new EndpointView.Silent(
+                ? EndpointView.Silent.of(
                         endpoint,
                         new Evidence(world.time.wall(), endpoint.toString(), deadline),
                         EndpointView.Silence.TIMEOUT,

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// thing that the process does.
 record FaultyStore(World world, SimulatedProcess process) implements AuditRecord, Inbox {
     Store store() {
-        return new Store(this, world.memory.outbox(), this);
+        return Store.of(this, world.memory.outbox(), this);
     }
 
     @Override

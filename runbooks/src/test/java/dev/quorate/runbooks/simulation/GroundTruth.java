@@ -180,7 +180,7 @@ final class GroundTruth {
         var deadline = Duration.ofSeconds(5);
         var endpoints = new ArrayList<>(inventory.endpoints());
         endpoints.addAll(newMembers());
-        return new ClusterState(
+        return ClusterState.of(
                 inventory.name(),
                 world.time.wall(),
                 endpoints.stream()
@@ -204,7 +204,7 @@ final class GroundTruth {
                 .flatMap(facts -> facts.data()
                         .map(data -> world.cluster.readWal(host.address(), data.path(), Duration.ofSeconds(5))
                                         instanceof WalResult.Read(var end, var database, _)
-                                ? facts.with(data.with(Optional.of(end), database))
+                                ? facts.withDataDirectory(data.withLogAndDatabase(Optional.of(end), database))
                                 : facts))
                 .<HostView>map(facts -> new HostView.Reached(host.address(), host.evidence(), facts))
                 .orElse(host);

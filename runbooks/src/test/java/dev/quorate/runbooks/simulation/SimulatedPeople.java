@@ -44,9 +44,9 @@ final class SimulatedPeople {
         var people = new HashMap<Account, Person>();
         for (var chat : CHATS) {
             for (var name : List.of("alice", "bob", "carol")) {
-                people.put(new Account(chat, name), new Person(name, Set.of("etcd-oncall")));
+                people.put(Account.ofId(chat, name), new Person(name, Set.of("etcd-oncall")));
             }
-            people.put(new Account(chat, "dave"), new Person("dave", Set.of()));
+            people.put(Account.ofId(chat, "dave"), new Person("dave", Set.of()));
         }
         return new MemoryPeople(people);
     }
@@ -123,7 +123,7 @@ final class SimulatedPeople {
         var delivery = Optional.of("d" + ++number);
         var place = new Place(Optional.ofNullable(ROOMS.get(chat)).orElseThrow(), "t" + number);
         var incoming = new IncomingMessage(
-                new Account(chat, who), place, text, IncomingMessage.Addressing.ADDRESSED, delivery);
+                Account.ofId(chat, who), place, text, IncomingMessage.Addressing.ADDRESSED, delivery);
         world.note(who + " says in " + chat + ": " + text);
         said.said(incoming);
         deliver(incoming);

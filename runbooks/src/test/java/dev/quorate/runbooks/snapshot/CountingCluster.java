@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Cancellation;
@@ -78,7 +79,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
         var view = scene.answered().get(ENDPOINTS.indexOf(endpoint));
         var was = view.status();
         return down.contains(endpoint)
-                ? new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.REFUSED, "connection refused")
+                ? EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.REFUSED, "connection refused")
                 : new EndpointView.Answered(
                         endpoint,
                         view.evidence(),
@@ -93,7 +94,8 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
                                 bytes,
                                 bytes,
                                 false,
-                                revision),
+                                revision,
+                                V2Store.OFF),
                         new EndpointView.Current(
                                 revision, ((EndpointView.Current) view.reading()).members(), List.of()));
     }
@@ -111,8 +113,8 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
         taken.add(new Truth(name, clock.elapsed(), revision, keys, id, odd.contains(via)));
         folder.files.put(
                 name,
-                new Snapshot(clock.now(), "/snapshots/" + name, bytes, sum, revision)
-                        .with(Provenance.OF_A_PLAN
+                Snapshot.of(clock.now(), "/snapshots/" + name, bytes, sum, revision)
+                        .withProvenance(Provenance.OF_A_PLAN
                                 .from(id)
                                 .withSequence(Provenance.Sequence.next(folder.snapshots(), clock.now(), sum))));
         return new CallOutcome.Done(List.of());

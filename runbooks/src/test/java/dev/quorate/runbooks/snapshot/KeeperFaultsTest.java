@@ -262,8 +262,8 @@ final class KeeperFaultsTest {
 
     @Test
     void a_date_in_the_future_is_overruled_by_the_revision_where_there_is_no_number() {
-        var misdated = new Snapshot(Scene.AT.plus(Duration.ofDays(30)), "/old.db", 1, "sum", 5);
-        var last = new Snapshot(Scene.AT.minusSeconds(60), "/last.db", 1, "sum", 9);
+        var misdated = Snapshot.of(Scene.AT.plus(Duration.ofDays(30)), "/old.db", 1, "sum", 5);
+        var last = Snapshot.of(Scene.AT.minusSeconds(60), "/last.db", 1, "sum", 9);
 
         assertThat(SnapshottingBot.answer(
                         "snapshots", Scene.of(3).snapshot(misdated, last).state()))

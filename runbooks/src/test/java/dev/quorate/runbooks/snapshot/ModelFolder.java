@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.port.Cancellation;
@@ -62,8 +63,8 @@ final class ModelFolder implements SnapshotFolder {
     Snapshot save(String name, ModelData data, ClusterId cluster, long bytes, Instant now) {
         var sum = register(name, data);
         var sequence = Provenance.Sequence.next(snapshots(), now, sum);
-        var saved = new Snapshot(now, path + "/" + name, bytes, sum, data.revision)
-                .with(Provenance.OF_A_PLAN.from(cluster).withSequence(sequence));
+        var saved = Snapshot.of(now, path + "/" + name, bytes, sum, data.revision)
+                .withProvenance(Provenance.OF_A_PLAN.from(cluster).withSequence(sequence));
         add(saved);
         return saved;
     }
@@ -87,9 +88,11 @@ final class ModelFolder implements SnapshotFolder {
     @Override
     public List<Snapshot> snapshots() {
         return notes.snapshots().stream()
-                .map(one -> new Snapshot(
-                                one.at(), path + "/" + one.fileName(), one.bytes(), one.sha256(), one.revision())
-                        .with(one.provenance()))
+                .map(one -> one.withPath(path + "/" + one.fileName())
+                        .withAlarms(List.of())
+                        .withProvenance(Provenance.OF_A_PLAN)
+                        .withLogin(new SnapshotLogin.Unknown())
+                        .withProvenance(one.provenance()))
                 .toList();
     }
 

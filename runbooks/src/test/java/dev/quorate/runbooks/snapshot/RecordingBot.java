@@ -146,7 +146,7 @@ final class RecordingBot implements AutoCloseable {
                     : HistoryBreak.Sign.OTHER_KEYS;
             var fork = new HistoryBreak.Fork(0, firstLost, lost.at());
             var members = Set.of(Scene.id(1), Scene.id(2), Scene.id(3));
-            lineage = lineage.with(new Continuity.Broken(new HistoryBreak(
+            lineage = lineage.withContinuity(new Continuity.Broken(new HistoryBreak(
                     lost, sight(), clock.now(), sign, fork, Set.of(), members, Map.of(), Map.of(), Map.of())));
         }
     }
@@ -159,15 +159,10 @@ final class RecordingBot implements AutoCloseable {
             var deletions = new ArrayList<>(uses.deletions());
             deletions.add(new AcceptedDeletion(etcd.id, left.revision(), left.keys()));
             record(
-                    new RecordedSnapshotUses(
-                            uses.saved(),
-                            uses.restored(),
-                            uses.givenUp(),
-                            uses.settled(),
-                            deletions,
-                            List.of(),
-                            0,
-                            Map.of()),
+                    uses.withDeletions(deletions)
+                            .withNoticed(List.of())
+                            .withRestoredRevision(0)
+                            .withKeySources(Map.of()),
                     lineage.continuity());
             save(Provenance.Purpose.REQUESTED);
             return;
@@ -192,7 +187,7 @@ final class RecordingBot implements AutoCloseable {
             save(Provenance.Purpose.BEFORE_RESTORE);
         }
         var uses = lineage.snapshots();
-        lastSighting.ifPresent(seen -> lineage = lineage.with(seen));
+        lastSighting.ifPresent(seen -> lineage = lineage.withSighting(seen));
         etcd.isUp = false;
         after(Duration.ofSeconds(10));
         var data = etcd.folder.dataOf(source.sha256());
@@ -219,15 +214,10 @@ final class RecordingBot implements AutoCloseable {
         var saved = new HashMap<>(uses.saved());
         saved.put(name, purpose);
         record(
-                new RecordedSnapshotUses(
-                        saved,
-                        uses.restored(),
-                        uses.givenUp(),
-                        uses.settled(),
-                        uses.deletions(),
-                        List.of(),
-                        0,
-                        Map.of()),
+                uses.withSaved(saved)
+                        .withNoticed(List.of())
+                        .withRestoredRevision(0)
+                        .withKeySources(Map.of()),
                 lineage.continuity());
     }
 
@@ -235,7 +225,12 @@ final class RecordingBot implements AutoCloseable {
         var had = Stream.concat(lineage.had().stream(), Stream.of(etcd.id))
                 .distinct()
                 .toList();
-        lineage = new Lineage(had, Set.copyOf(had), lineage.reached(), Set.of(), Map.of(), uses, continuity);
+        lineage = Lineage.UNKNOWN
+                .withHad(had)
+                .withOwn(Set.copyOf(had))
+                .withReached(lineage.reached())
+                .withSnapshots(uses)
+                .withContinuity(continuity);
     }
 
     ClusterState look() {
@@ -251,10 +246,10 @@ final class RecordingBot implements AutoCloseable {
 
     private ClusterState look(List<EndpointView> endpoints, List<HostView> hosts) {
         var before = lineage.continuity().openBreak().map(HistoryBreak::lost).or(() -> lastSighting);
-        return new ClusterState(Scene.NAME, clock.now(), endpoints, hosts, etcd.folder.snapshots())
-                .with(before)
-                .with(before.map(lineage::with).orElse(lineage))
-                .with(scheduler.scheduleState(Scene.NAME));
+        return ClusterState.of(Scene.NAME, clock.now(), endpoints, hosts, etcd.folder.snapshots())
+                .withBefore(before)
+                .withLineage(before.map(lineage::withSighting).orElse(lineage))
+                .withSchedule(scheduler.scheduleState(Scene.NAME));
     }
 
     /// What the bot would see if all disks of the cluster died now.
@@ -290,7 +285,7 @@ final class RecordingBot implements AutoCloseable {
     }
 
     ChangeSummary summarize(Instant from, Instant to) throws IOException {
-        var query = new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.values()));
+        var query = new ChangeQuery(KeyPattern.ALL, Set.of(ChangeKind.values()), Map.of());
         return scheduler.summarizeChanges(Scene.NAME, query, from, to);
     }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.runbooks.stage.LargeDatabase;
@@ -94,7 +97,14 @@ final class ShortDiskTest {
     }
 
     private OutboxBot startChat() {
-        var chat = new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), store.inbox(), folder::space));
+        var chat = new OutboxBot(store -> new Store(
+                store.auditRecord(),
+                store.outbox(),
+                store.inbox(),
+                folder::space,
+                HostOutputSpool.NONE,
+                RevisionStore.NONE,
+                IncidentRecord.NONE));
         var _ = chat.engine().attachSnapshots(_ -> bot.snapshotScheduler);
         return chat;
     }

@@ -70,7 +70,8 @@ final class SnapshottingBot {
                         new SnapshotSource(cluster, () -> CountingCluster.ENDPOINTS),
                         cluster.folder,
                         cluster,
-                        Optional.of(place))),
+                        Optional.of(place),
+                        Optional.empty())),
                 new SnapshotScheduler.Context(List::of, _ -> lineage, _ -> isWatched, (_, text) -> room.add(text)),
                 () -> true,
                 clock,
@@ -155,7 +156,7 @@ final class SnapshottingBot {
     }
 
     private void record(List<ClusterId> had, RecordedSnapshotUses uses) {
-        lineage = new Lineage(had, Set.copyOf(had), 0, Set.of(), Map.of(), uses);
+        lineage = Lineage.UNKNOWN.withHad(had).withOwn(Set.copyOf(had)).withSnapshots(uses);
     }
 
     /// A look after all disks of the cluster were lost.
@@ -168,9 +169,9 @@ final class SnapshottingBot {
 
     ClusterState look(Scene scene) {
         var seen = scene.state();
-        return new ClusterState(Scene.NAME, clock.now(), seen.endpoints(), seen.hosts(), cluster.folder.snapshots())
-                .with(lineage)
-                .with(snapshotScheduler.scheduleState(Scene.NAME));
+        return ClusterState.of(Scene.NAME, clock.now(), seen.endpoints(), seen.hosts(), cluster.folder.snapshots())
+                .withLineage(lineage)
+                .withSchedule(snapshotScheduler.scheduleState(Scene.NAME));
     }
 
     Plan restorePlan(String word) {

@@ -30,7 +30,7 @@ public final class ByName {
     private final Inventory inventory;
 
     public ByName(String cluster, List<String> endpoints, List<String> moreHosts) {
-        inventory = new Inventory(
+        inventory = Inventory.of(
                 new ClusterName(cluster),
                 endpoints.stream().map(host -> new Url("http", host, 2379)).toList(),
                 moreHosts.stream().map(Address::new).toList(),

@@ -56,7 +56,7 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     }
 
     public Store store() {
-        return new Store(this, this, this);
+        return Store.of(this, this, this);
     }
 
     /// Breaks the disk now, in the same manner.

@@ -29,7 +29,8 @@ public record KeysOnlyFolder(Path path) implements SnapshotFolder, RestoreTester
 
     private SnapshotPorts toPorts(TestCluster cluster) {
         var source = new SnapshotSource(cluster.etcd(), cluster.inventory()::endpoints);
-        return new SnapshotPorts(cluster.inventory().name(), Optional.empty(), source, this, this, Optional.empty());
+        return new SnapshotPorts(
+                cluster.inventory().name(), Optional.empty(), source, this, this, Optional.empty(), Optional.empty());
     }
 
     @Override

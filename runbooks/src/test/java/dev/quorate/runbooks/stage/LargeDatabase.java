@@ -1,11 +1,15 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /// A database whose transfer time depends on its size. A joining member does not answer until it has all of it.
@@ -42,7 +46,7 @@ public final class LargeDatabase {
 
     EndpointView seen(EndpointView view) {
         if (isOnItsWayTo(view.endpoint().address())) {
-            return new EndpointView.Silent(
+            return EndpointView.Silent.of(
                     view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "connection refused");
         }
         return view instanceof EndpointView.Answered(var endpoint, var evidence, var status, var reading)
@@ -51,18 +55,7 @@ public final class LargeDatabase {
     }
 
     private EndpointView.Status large(EndpointView.Status status) {
-        return new EndpointView.Status(
-                status.clusterId(),
-                status.memberId(),
-                status.version(),
-                status.leader(),
-                status.term(),
-                status.raftIndex(),
-                status.appliedIndex(),
-                bytes,
-                bytes,
-                status.learner(),
-                status.revision());
+        return status.withDbBytes(bytes).withDbInUseBytes(bytes).withV2(V2Store.OFF);
     }
 
     HostView seen(HostView view) {
@@ -70,17 +63,11 @@ public final class LargeDatabase {
                 ? new HostView.Reached(
                         address,
                         evidence,
-                        new HostView.Facts(
-                                facts.machineId(),
-                                facts.bootId(),
-                                facts.hostName(),
-                                facts.skew(),
-                                facts.owner(),
-                                facts.data(),
-                                ROOM,
-                                SEGMENTS + (isOnItsWayTo(address) ? arrived(begun) : bytes),
-                                facts.etcdVersion(),
-                                facts.tools()))
+                        facts.withFreeBytes(ROOM)
+                                .withMemberBytes(SEGMENTS + (isOnItsWayTo(address) ? arrived(begun) : bytes))
+                                .withSymptoms(Symptoms.NONE)
+                                .withToolVersions(Map.of())
+                                .withDependents(DependentUnits.NONE))
                 : view;
     }
 

@@ -154,7 +154,7 @@ public final class OutboxBot extends TestBot implements ChatPort.Queued, People 
 
     @Override
     public Set<Account> accounts(String name) {
-        return Set.of(new Account("slack", name));
+        return Set.of(Account.ofId("slack", name));
     }
 
     public void hears(IncomingMessage incoming) {
@@ -163,7 +163,7 @@ public final class OutboxBot extends TestBot implements ChatPort.Queued, People 
 
     public IncomingMessage said(String who, String text, Addressing addressing) {
         var id = "Ev" + ++said;
-        return new IncomingMessage(new Account("slack", who), new Place(ROOM, id), text, addressing, Optional.of(id));
+        return new IncomingMessage(Account.ofId("slack", who), new Place(ROOM, id), text, addressing, Optional.of(id));
     }
 
     /// Sends the text and returns the first notice in the same place.

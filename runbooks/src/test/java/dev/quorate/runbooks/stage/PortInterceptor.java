@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
@@ -160,10 +161,10 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
         }
         var view = answersAs.apply(relisted(lagging(cluster.observe(endpoint, deadline))));
         if (view instanceof EndpointView.Answered answered && denies.test(answered)) {
-            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "permission denied");
+            return EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.DENIED, "permission denied");
         }
         if (hidden.contains(endpoint.host())) {
-            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
+            return EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
         }
         return database.map(large -> large.seen(view)).orElse(view);
     }
@@ -180,17 +181,10 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     private EndpointView lagging(EndpointView view) {
         if (view instanceof EndpointView.Answered(var endpoint, var evidence, var status, var reading)
                 && status.learner()) {
-            var late = new EndpointView.Status(
-                    status.clusterId(),
-                    status.memberId(),
-                    status.version(),
-                    status.leader(),
-                    status.term(),
-                    status.raftIndex(),
-                    status.appliedIndex() - learnersLag,
-                    status.dbBytes(),
-                    status.dbInUseBytes(),
-                    true);
+            var late = status.withAppliedIndex(status.appliedIndex() - learnersLag)
+                    .withLearner(true)
+                    .withRevision(0)
+                    .withV2(V2Store.OFF);
             return new EndpointView.Answered(endpoint, evidence, late, reading);
         }
         return view;
@@ -270,7 +264,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         if (followers.isPresent() && parts.contains(Vitals.Part.FOLLOWERS)) {
-            return Vitals.NONE.holding(Contents.UNKNOWN.withFollowers(followers.get()));
+            return Vitals.NONE.withContents(Contents.UNKNOWN.withFollowers(followers.get()));
         }
         return showsVitals || parts.equals(Set.of(Vitals.Part.FOLLOWERS))
                 ? cluster.readVitals(endpoint, parts, deadline)
@@ -287,7 +281,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
         var disk = disks.get(host.address().value());
         return showsLogs
                 ? cluster.readDiagnostics(host, deadline)
-                        .map(exam -> disk == null ? exam : exam.with(disk))
+                        .map(exam -> disk == null ? exam : exam.withDisks(List.of(disk)))
                         .map(examinesAs)
                 : Optional.empty();
     }
@@ -320,7 +314,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     private WalResult withWholeness(WalResult read) {
         return read instanceof WalResult.Read(var end, var database, var v2)
-                ? new WalResult.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)), v2)
+                ? new WalResult.Read(end, database.map(stored -> stored.withReproducible(logsAreWhole)), v2)
                 : read;
     }
 
@@ -333,7 +327,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return cluster.readSetAsideDatabase(host, directory, deadline)
-                .map(found -> found.lackingLogin(backupsLackLogin))
+                .map(found -> found.withLacksLogin(backupsLackLogin))
                 .map(found -> directory.endsWith(KeptCopies.LONE) ? setAside.orElse(found) : found);
     }
 
@@ -363,7 +357,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public List<Snapshot> listSnapshots() {
         return cluster.listSnapshots().stream()
-                .map(one -> one.with(snapshotLogin))
+                .map(one -> one.withLogin(snapshotLogin))
                 .toList();
     }
 }

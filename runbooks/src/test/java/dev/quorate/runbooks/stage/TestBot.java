@@ -155,11 +155,11 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
         private List<Runbook> runbooks = Runbooks.all();
         private ApprovalPolicy policy = ApprovalPolicy.defaults();
         private People people = new MemoryPeople(Map.of(
-                new Account("unix", "alice"), new Person("alice", ON_CALL),
-                new Account("slack", "U1"), new Person("alice", ON_CALL),
-                new Account("unix", "bob"), new Person("bob", ON_CALL),
-                new Account("unix", "carol"), new Person("carol", ON_CALL),
-                new Account("unix", "dave"), new Person("dave", Set.of())));
+                Account.ofId("unix", "alice"), new Person("alice", ON_CALL),
+                Account.ofId("slack", "U1"), new Person("alice", ON_CALL),
+                Account.ofId("unix", "bob"), new Person("bob", ON_CALL),
+                Account.ofId("unix", "carol"), new Person("carol", ON_CALL),
+                Account.ofId("unix", "dave"), new Person("dave", Set.of())));
         private CheckpointRecipients recipients = CheckpointRecipients.NOBODY;
         private RateLimit rateLimit = RateLimit.standard();
         private WatchSettings watch = new WatchSettings(Map.of(), false, WatchSettings.DEFAULT_INTERVAL);
@@ -260,7 +260,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
     public static MemoryPeople roster(List<String> chats, String... names) {
         var people = new HashMap<Account, Person>();
         for (var name : names) {
-            chats.forEach(kind -> people.put(new Account(kind, name), new Person(name, ON_CALL)));
+            chats.forEach(kind -> people.put(Account.ofId(kind, name), new Person(name, ON_CALL)));
         }
         return new MemoryPeople(people);
     }
@@ -310,12 +310,12 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
     public Place says(String room, String who, String text) {
         var place = newThread(room);
         var kind = place.chat().equals("console") ? "unix" : place.chat();
-        engine().handle(new IncomingMessage(Account.of(kind, who), place, text));
+        engine().handle(IncomingMessage.addressed(Account.of(kind, who), place, text));
         return place;
     }
 
     public void says(Account account, String text) {
-        engine().handle(new IncomingMessage(account, newThread(room()), text));
+        engine().handle(IncomingMessage.addressed(account, newThread(room()), text));
     }
 
     public Place newThread(String room) {

@@ -217,7 +217,8 @@ final class ExecStartSecretsTest {
                             run.variables(Map.of()),
                             run.mounts(),
                             List.of(),
-                            ""));
+                            "",
+                            List.of()));
         });
     }
 

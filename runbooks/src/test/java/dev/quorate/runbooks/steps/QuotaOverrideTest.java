@@ -2,10 +2,10 @@ package dev.quorate.runbooks.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.replace.ReplaceMember;
@@ -181,8 +181,7 @@ class QuotaOverrideTest {
 
     @Test
     void a_host_that_lacks_something_for_it_is_refused() {
-        var script = new Symptoms(
-                List.of(), new TreeSet<>(), "", 0, new TreeSet<>(List.of("--quota-backend-bytes")), List.of());
+        var script = Symptoms.NONE.withScriptFlags(new TreeSet<>(List.of("--quota-backend-bytes")));
         assertThat(replacing(withLongLog(SceneFactory.OLD).host(2, host -> host.symptoms = script))
                         .refusal()
                         .why())
@@ -200,17 +199,10 @@ class QuotaOverrideTest {
     private static Scene afterWrites(Scene scene, long count) {
         return scene.status(
                 1,
-                was -> new EndpointView.Status(
-                        was.clusterId(),
-                        was.memberId(),
-                        was.version(),
-                        was.leader(),
-                        was.term(),
-                        count,
-                        count,
-                        was.dbBytes(),
-                        was.dbInUseBytes(),
-                        false,
-                        count));
+                was -> was.withRaftIndex(count)
+                        .withAppliedIndex(count)
+                        .withLearner(false)
+                        .withRevision(count)
+                        .withV2(V2Store.OFF));
     }
 }

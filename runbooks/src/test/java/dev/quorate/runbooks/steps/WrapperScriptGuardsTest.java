@@ -42,8 +42,7 @@ final class WrapperScriptGuardsTest {
                     host.crashLoops();
                     host.environment.remove("ETCD_NAME");
                     host.arguments = List.of(script);
-                    host.symptoms = new Symptoms(
-                            List.of(), new TreeSet<>(), "signal", 0, new TreeSet<>(List.of(word)), List.of());
+                    host.symptoms = Symptoms.NONE.withResult("signal").withScriptFlags(new TreeSet<>(List.of(word)));
                 }));
     }
 }

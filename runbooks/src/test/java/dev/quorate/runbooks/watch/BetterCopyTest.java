@@ -3,7 +3,9 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -13,6 +15,7 @@ import dev.quorate.core.rehearsal.SimulatedMachines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -78,7 +81,7 @@ final class BetterCopyTest {
         showInContainer(OLD, Optional.empty());
         ask("health");
         startOnNewFolder(
-                Optional.of(new HostView.DataDirectory(OLD, exists, "", "", List.of(), Optional.empty())), false);
+                Optional.of(HostView.DataDirectory.of(OLD, exists, "", "", List.of(), Optional.empty())), false);
 
         assertThat(ask("diagnose")).contains(MISSING, ACCEPT).doesNotContain(OLD);
         assertThat(preview(ACCEPT).remarkTexts()).noneMatch(words -> words.contains(OLD));
@@ -273,17 +276,12 @@ final class BetterCopyTest {
             return new HostView.Reached(
                     view.address(),
                     view.evidence(),
-                    new HostView.Facts(
-                            facts.machineId(),
-                            facts.bootId(),
-                            facts.hostName(),
-                            facts.skew(),
-                            new HostView.Foreign("docker", Optional.of(folder)),
-                            data,
-                            facts.freeBytes(),
-                            0,
-                            facts.etcdVersion(),
-                            facts.tools()));
+                    facts.withOwner(new HostView.Foreign("docker", Optional.of(folder)))
+                            .withData(data)
+                            .withMemberBytes(0)
+                            .withSymptoms(Symptoms.NONE)
+                            .withToolVersions(Map.of())
+                            .withDependents(DependentUnits.NONE));
         };
     }
 

@@ -27,7 +27,7 @@ class FailedReadsTest {
     private static final String HOST = "10.0.1.2";
     private static final String REPLACE = "replace member 10.0.1.2 because it is down";
     private static final HostExam.FileSystem FULL_DISK =
-            new HostExam.FileSystem("/", "/dev/vda1", 1L << 30, 0, 0, 0, false, List.of());
+            new HostExam.FileSystem("/", "/dev/vda1", 1L << 30, 0, 0, 0, false, List.of(), 0, Map.of());
 
     enum Failure {
         FILE_LIST,
@@ -223,11 +223,11 @@ class FailedReadsTest {
         bot.site().hosts().examinesAs = FailedReadsTest::listDatabase;
         bot.site().hosts().viewsAs = onHost(view -> {
             var data = view.data().orElseThrow();
-            var begun = new HostView.DataDirectory(
+            var begun = HostView.DataDirectory.of(
                             data.path(), true, data.mode(), data.owner(), List.of("member"), Optional.empty())
-                    .at(Optional.of(new DataTimes(TestBot.START, Optional.empty())));
+                    .withTimes(Optional.of(new DataTimes(TestBot.START, Optional.empty())));
             return new HostView.Reached(
-                    view.address(), view.evidence(), view.seen().orElseThrow().with(begun));
+                    view.address(), view.evidence(), view.seen().orElseThrow().withDataDirectory(begun));
         });
     }
 
@@ -236,8 +236,11 @@ class FailedReadsTest {
     }
 
     private static HostExam withFiles(HostExam exam, List<HostExam.SizedFile> files) {
-        return new HostExam(
-                exam.log(), Map.of(), exam.disks(), files, exam.memory(), exam.process(), List.of(), List.of());
+        return HostExam.ofLog(exam.log())
+                .withDisks(exam.disks())
+                .withFiles(files)
+                .withMemory(exam.memory())
+                .withProcess(exam.process());
     }
 
     private void fail(Failure failure) {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
@@ -81,7 +82,7 @@ final class Gauges implements ForwardingEtcd {
         onCloserLook.run();
         var view = poll(endpoint, deadline);
         return refusesObservations
-                ? new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.REFUSED, "connection refused")
+                ? EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.REFUSED, "connection refused")
                 : view;
     }
 
@@ -98,34 +99,25 @@ final class Gauges implements ForwardingEtcd {
     public EndpointView poll(Url endpoint, Duration deadline) {
         var view = cluster.observe(endpoint, deadline);
         if (denies && view instanceof EndpointView.Answered) {
-            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "wrong password");
+            return EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.DENIED, "wrong password");
         }
         if (tooSlowFor.contains(endpoint.host()) && view instanceof EndpointView.Answered) {
-            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.BOT_LATE, "too slow");
+            return EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.BOT_LATE, "too slow");
         }
         if (view instanceof EndpointView.Answered answered && lateReads.getAndDecrement() > 0) {
             return new EndpointView.Answered(
                     endpoint, view.evidence(), answered.status(), new EndpointView.NotCurrent("no answer", List.of()));
         }
         if (cutOff || defragmenting.contains(endpoint.host()) || queued.contains(endpoint.host())) {
-            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
+            return EndpointView.Silent.of(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
         }
         return view instanceof EndpointView.Answered(_, var evidence, var real, var reading)
                 ? new EndpointView.Answered(
                         endpoint,
                         evidence,
-                        new EndpointView.Status(
-                                real.clusterId(),
-                                real.memberId(),
-                                real.version(),
-                                real.leader(),
-                                real.term(),
-                                real.raftIndex(),
-                                real.appliedIndex(),
-                                dbBytes.get(),
-                                dbBytes.get(),
-                                real.learner(),
-                                real.revision()),
+                        real.withDbBytes(dbBytes.get())
+                                .withDbInUseBytes(dbBytes.get())
+                                .withV2(V2Store.OFF),
                         reading)
                 : view;
     }
@@ -138,7 +130,11 @@ final class Gauges implements ForwardingEtcd {
         }
         var port = readPort(endpoint, parts).orElse(real.clientPort());
         if (real.samples().isEmpty()) {
-            return new Vitals(credentials, port, real.denial(), List.of()).holding(real.contents());
+            return Vitals.NONE
+                    .withCredentials(credentials)
+                    .withClientPort(port)
+                    .withDenial(real.denial())
+                    .withContents(real.contents());
         }
         var more = slowDisks.contains(endpoint.host()) ? new Syncs(0, 100) : new Syncs(100, 0);
         var all = syncs.merge(
@@ -152,8 +148,12 @@ final class Gauges implements ForwardingEtcd {
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
         values.put(series(Metric.DEFRAGS, Double.POSITIVE_INFINITY), defragmentations.doubleValue());
-        return new Vitals(credentials, port, real.denial(), List.of(new Metrics(clock.now(), values)))
-                .holding(real.contents());
+        return Vitals.NONE
+                .withCredentials(credentials)
+                .withClientPort(port)
+                .withDenial(real.denial())
+                .withSamples(List.of(new Metrics(clock.now(), values)))
+                .withContents(real.contents());
     }
 
     private Optional<Contact> readPort(Url endpoint, Set<Vitals.Part> parts) {

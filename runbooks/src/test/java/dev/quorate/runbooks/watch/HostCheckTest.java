@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostExam;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -107,8 +108,8 @@ final class HostCheckTest {
     @Test
     void a_member_that_would_not_come_back_is_posted_unless_it_is_muted() throws InterruptedException {
         try (var bot = WatchingBot.checkingHosts("prod")) {
-            var inMemory =
-                    new HostExam.FileSystem("/var/lib/etcd", "tmpfs", 9000 * MIB, 8000 * MIB, 0, 0, false, List.of());
+            var inMemory = new HostExam.FileSystem(
+                    "/var/lib/etcd", "tmpfs", 9000 * MIB, 8000 * MIB, 0, 0, false, List.of(), 0, Map.of());
             bot.site().hosts().disks.put("10.0.1.3", inMemory);
             bot.reply("alice", "quiet member 10.0.1.3 90m");
             bot.passes(HOUR.plusMinutes(10));
@@ -121,7 +122,8 @@ final class HostCheckTest {
     }
 
     private static void fill(WatchingBot bot, int host, long freeMib) {
-        var disk = new HostExam.FileSystem("/", "/dev/vda1", 10_000 * MIB, freeMib * MIB, 0, 0, false, List.of());
+        var disk = new HostExam.FileSystem(
+                "/", "/dev/vda1", 10_000 * MIB, freeMib * MIB, 0, 0, false, List.of(), 0, Map.of());
         bot.site().hosts().disks.put("10.0.1." + host, disk);
     }
 }

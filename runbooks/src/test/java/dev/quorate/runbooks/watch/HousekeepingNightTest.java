@@ -46,9 +46,9 @@ final class HousekeepingNightTest {
 
     @Test
     void a_missing_test_is_shown_on_request_and_has_no_part_in_the_night() throws InterruptedException {
-        bot.backups = new SnapshotScheduleState(
-                        Optional.empty(), Map.of(SnapshotScheduleState.Fault.RESTORE_TEST, "etcd ran out of memory"))
-                .with(UNTESTED);
+        bot.backups = SnapshotScheduleState.UNKNOWN
+                .withFaults(Map.of(SnapshotScheduleState.Fault.RESTORE_TEST, "etcd ran out of memory"))
+                .withChangeLog(UNTESTED);
         bot.passes(Duration.ofMinutes(10));
 
         assertThat(bot.told()).isEmpty();
@@ -182,7 +182,7 @@ final class HousekeepingNightTest {
         var topic = "change-log-not-tested";
         var since = bot.clock.now();
         var store = bot.journal.toStore();
-        bot.backups = SnapshotScheduleState.UNKNOWN.with(UNTESTED);
+        bot.backups = SnapshotScheduleState.UNKNOWN.withChangeLog(UNTESTED);
         bot.restartsAfter(() -> {
             var opened = new IncidentEvent.Opened("prod", topic, List.of("console:ops"), since);
             store.incidents().append(new IncidentEntry(IncidentId.of(since, topic), 1, since, opened));
@@ -196,8 +196,8 @@ final class HousekeepingNightTest {
     }
 
     private void failCopies() throws InterruptedException {
-        bot.backups = new SnapshotScheduleState(
-                Optional.empty(), Map.of(SnapshotScheduleState.Fault.COPY, "/mnt/backup: it is full"));
+        bot.backups = SnapshotScheduleState.UNKNOWN.withFaults(
+                Map.of(SnapshotScheduleState.Fault.COPY, "/mnt/backup: it is full"));
         bot.seconds(30);
     }
 

@@ -190,7 +190,7 @@ final class KnownMembersTest {
     }
 
     private void configure(List<Url> endpoints, List<Address> hosts) {
-        var inventory = new Inventory(site.bot.watched().inventory().name(), endpoints, hosts, site.bot.rooms);
+        var inventory = Inventory.of(site.bot.watched().inventory().name(), endpoints, hosts, site.bot.rooms);
         site.bot.entries = ports -> List.of(new TestCluster(inventory, ports.etcd(), ports.hosts()));
         site.start();
     }

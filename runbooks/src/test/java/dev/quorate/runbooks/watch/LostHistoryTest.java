@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.notice.Notice;
@@ -16,6 +17,7 @@ import dev.quorate.core.rehearsal.SimulatedMachines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -281,19 +283,8 @@ final class LostHistoryTest {
         return new HostView.Reached(
                 view.address(),
                 view.evidence(),
-                new HostView.Facts(
-                        facts.machineId(),
-                        facts.bootId(),
-                        facts.hostName(),
-                        facts.skew(),
-                        new HostView.Foreign("Docker Compose"),
-                        facts.data(),
-                        facts.freeBytes(),
-                        facts.memberBytes(),
-                        facts.etcdVersion(),
-                        facts.tools(),
-                        facts.symptoms(),
-                        facts.toolVersions()));
+                facts.withOwner(new HostView.Foreign("Docker Compose", Optional.empty()))
+                        .withDependents(DependentUnits.NONE));
     }
 
     private void change(Action.OnHost action) {

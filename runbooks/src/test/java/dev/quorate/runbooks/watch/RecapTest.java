@@ -53,7 +53,7 @@ final class RecapTest {
     }
 
     private static IncidentEvent.Assessed found(IncidentFault... faults) {
-        return new IncidentEvent.Assessed(Service.SERVING, new Quorum(5, 3), List.of(faults));
+        return new IncidentEvent.Assessed(Service.SERVING, new Quorum(5, 3), List.of(faults), Optional.empty());
     }
 
     @Test
@@ -74,7 +74,7 @@ final class RecapTest {
     @Test
     void a_plan_that_cannot_be_read_may_have_lost_data() {
         var asked = new IncidentEvent.PlanAsked(new RunId("20261122-020100-7f3a91c2"), "7f3a91c2", "recover", "alice");
-        var incident = OPENED.with(AT, found()).with(AT, asked).with(AT, new IncidentEvent.Closed(AT, "healthy"));
+        var incident = OPENED.append(AT, found()).append(AT, asked).append(AT, new IncidentEvent.Closed(AT, "healthy"));
 
         assertThat(new IncidentSummary(incident, List.of()).recap().data())
                 .first()
@@ -84,14 +84,14 @@ final class RecapTest {
     @Test
     void a_symptom_gives_way_to_its_cause_and_every_real_cause_is_named() {
         var unknown = new IncidentFault("down-cause-unknown", "node2", IncidentFault.Role.SYMPTOM, "node2 is down.");
-        var incident = OPENED.with(AT, found(unknown))
-                .with(
+        var incident = OPENED.append(AT, found(unknown))
+                .append(
                         AT,
                         found(new IncidentFault("data-gone", "node2", IncidentFault.Role.CAUSE, "node2 has no data.")))
-                .with(
+                .append(
                         AT,
                         found(new IncidentFault("disk-full", "node3", IncidentFault.Role.CAUSE, "node3 has no space.")))
-                .with(
+                .append(
                         AT,
                         found(
                                 unknown,
@@ -106,9 +106,9 @@ final class RecapTest {
 
     @Test
     void an_incident_of_an_earlier_release_gets_its_last_cause_and_no_promise() {
-        var incident = OPENED.with(AT, new IncidentEvent.Diagnosed("prod is degraded.", "It is down.", "", ""))
-                .with(AT, new IncidentEvent.Diagnosed("prod is degraded.", "Its data is gone.", "", ""))
-                .with(AT, new IncidentEvent.Closed(AT, "prod is healthy."));
+        var incident = OPENED.append(AT, new IncidentEvent.Diagnosed("prod is degraded.", "It is down.", "", ""))
+                .append(AT, new IncidentEvent.Diagnosed("prod is degraded.", "Its data is gone.", "", ""))
+                .append(AT, new IncidentEvent.Closed(AT, "prod is healthy."));
 
         assertThat(new IncidentSummary(incident, List.of()).recapLines())
                 .contains("Cause: Its data is gone.", "Impact: The watch reported: \"prod is degraded.\"")
@@ -160,7 +160,8 @@ final class RecapTest {
     @Test
     void an_outage_never_begins_before_the_state_that_it_ends() {
         var lost = new IncidentEvent.Assessed(Service.NO_QUORUM, new Quorum(0, 0), List.of(), Optional.of(AT));
-        var incident = OPENED.with(AT, lost).with(AT.plusSeconds(10), found()).with(AT.plusSeconds(30), lost);
+        var incident =
+                OPENED.append(AT, lost).append(AT.plusSeconds(10), found()).append(AT.plusSeconds(30), lost);
         var summary = new IncidentSummary(incident, List.of());
 
         assertThat(summary.recap().impact().getFirst()).endsWith("This began at about 02:00:10 UTC.");
@@ -171,10 +172,13 @@ final class RecapTest {
     void every_time_has_its_date_if_an_incident_crosses_midnight() {
         var cause = new IncidentFault("data-gone", "node2", IncidentFault.Role.CAUSE, "node2 has no data.");
         var next = Instant.parse("2026-11-23T00:01:00Z");
-        var incident = OPENED.with(AT, new IncidentEvent.Assessed(Service.NO_QUORUM, new Quorum(0, 0), List.of(cause)))
-                .with(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
-                .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""));
-        var summary = new IncidentSummary(incident.with(next, new IncidentEvent.Closed(next, "")), List.of());
+        var incident = OPENED.append(
+                        AT,
+                        new IncidentEvent.Assessed(
+                                Service.NO_QUORUM, new Quorum(0, 0), List.of(cause), Optional.empty()))
+                .append(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
+                .append(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""));
+        var summary = new IncidentSummary(incident.append(next, new IncidentEvent.Closed(next, "")), List.of());
 
         assertThat(TimeFormat.of(incident.listTimes()).format(AT)).isEqualTo("02:00:00 UTC");
         assertThat(TimeFormat.of(incident.listTimes()).format(next)).isEqualTo("2026-11-23 00:01:00 UTC");
@@ -201,7 +205,7 @@ final class RecapTest {
         var runs = List.of(RunRecap.of(entries));
 
         assertThat(new IncidentSummary(OPENED, runs).recap().repairs()).hasSize(1);
-        assertThat(new IncidentSummary(OPENED.with(AT, new IncidentEvent.Closed(AT, "")), runs).recapLines())
+        assertThat(new IncidentSummary(OPENED.append(AT, new IncidentEvent.Closed(AT, "")), runs).recapLines())
                 .anyMatch(line -> line.startsWith(
                         "Repair: No plan was completed, and the record does not say what ended the fault. alice"));
     }

@@ -93,7 +93,7 @@ final class RunningWatchTest {
         var engine = TestBot.builder(clock, new MemoryAuditRecord().toStore())
                 .clusters(List.of(clusterPorts))
                 .onCall()
-                .watch(new WatchSettings(Map.of(PROD, Set.of()), false, every))
+                .watch(WatchSettings.of(Map.of(PROD, Set.of()), false, every))
                 .build();
         engine.connect(List.of(chat));
         engine.watch().start();

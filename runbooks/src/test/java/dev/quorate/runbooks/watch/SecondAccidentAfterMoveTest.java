@@ -84,7 +84,7 @@ final class SecondAccidentAfterMoveTest {
     void a_tidied_configuration_does_not_lose_the_new_member_in_an_outage() throws InterruptedException {
         var _ = site.runs(UneditedBot.MOVE);
         var old = site.bot.entries.apply(site.bot.watched()).getFirst().inventory();
-        var tidied = new Inventory(old.name(), old.endpoints().subList(0, 2), old.moreHosts(), old.rooms());
+        var tidied = Inventory.of(old.name(), old.endpoints().subList(0, 2), old.moreHosts(), old.rooms());
         site.bot.entries = ports -> List.of(new TestCluster(tidied, ports.etcd(), ports.hosts()));
         site.bot.leads(2);
         site.cluster.kill(1);

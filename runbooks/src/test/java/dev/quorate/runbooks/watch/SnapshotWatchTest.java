@@ -86,7 +86,7 @@ final class SnapshotWatchTest {
     void a_fault_of_the_change_log_is_told_once_and_calls_nobody(ChangeLogState.Fault fault)
             throws InterruptedException {
         looks(5);
-        schedule = SnapshotScheduleState.UNKNOWN.with(new ChangeLogState(
+        schedule = SnapshotScheduleState.UNKNOWN.withChangeLog(new ChangeLogState(
                 true, List.of(), List.of(), Map.of(fault, "the disk is full"), List.of(), Optional.empty()));
         looks(100);
 
@@ -176,15 +176,16 @@ final class SnapshotWatchTest {
         var status = ((EndpointView.Answered) cluster.observe(Scene.client(2), Duration.ofSeconds(1))).status();
         var agreement =
                 differs ? new MemberAgreement(2, 3, List.of(status.memberId())) : new MemberAgreement(3, 3, List.of());
-        var snapshot = new Snapshot(clock.now(), "a.db", 1, "", 1)
-                .with(Provenance.OF_A_PLAN.from(status.clusterId()).withAgreement(agreement));
-        schedule = new SnapshotScheduleState(
-                Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", clock.now(), List.of(snapshot))),
-                Map.of());
+        var snapshot = Snapshot.of(clock.now(), "a.db", 1, "", 1)
+                .withProvenance(Provenance.OF_A_PLAN.from(status.clusterId()).withAgreement(agreement));
+        schedule = SnapshotScheduleState.UNKNOWN.withOffSite(
+                Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", clock.now(), List.of(snapshot))));
     }
 
     private void fails(SnapshotScheduleState.Fault fault) {
-        schedule = new SnapshotScheduleState(schedule.offSite(), Map.of(fault, "the disk is full"));
+        schedule = SnapshotScheduleState.UNKNOWN
+                .withOffSite(schedule.offSite())
+                .withFaults(Map.of(fault, "the disk is full"));
     }
 
     private ClusterStatus view() {
@@ -211,10 +212,10 @@ final class SnapshotWatchTest {
     private Watch watch(Map<ClusterName, Set<String>> onCall) {
         var watchStore = new WatchStore(new MemoryAuditRecord().toStore().outbox());
         var people =
-                new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
+                new MemoryPeople(Map.of(People.Account.ofId("unix", "alice"), new Person("alice", Set.of("oncall"))));
         return new Watch(
                 List.of(new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), cluster, hosts)),
-                new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL),
+                WatchSettings.of(onCall, true, WatchSettings.DEFAULT_INTERVAL),
                 new WatchEnvironment(
                         seen -> seen,
                         _ -> schedule,

@@ -99,9 +99,9 @@ final class WatchingBot implements AutoCloseable {
                 .filter(_ -> checksHosts)
                 .collect(Collectors.toMap(name -> name, _ -> WatchSettings.DEFAULT_HOST_CHECK_INTERVAL));
         var people = new MemoryPeople(Map.of(
-                new People.Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
-                new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
-                new People.Account("unix", "dave"), new Person("dave", Set.of())));
+                People.Account.ofId("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
+                People.Account.ofId("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
+                People.Account.ofId("unix", "dave"), new Person("dave", Set.of())));
         bot.entries = own -> sites.stream()
                 .map(site ->
                         new TestCluster(site.cluster().inventory(own.inventory().rooms()), site.etcd(), site.hosts()))
@@ -131,7 +131,7 @@ final class WatchingBot implements AutoCloseable {
         bot.engine().attachSnapshots(_ -> new SnapshotProvider() {
             @Override
             public Result obtain(ClusterName cluster, String word, Consumer<String> progress) {
-                return new Ready(List.of());
+                return new Ready(List.of(), Optional.empty());
             }
 
             @Override
@@ -184,7 +184,7 @@ final class WatchingBot implements AutoCloseable {
     void overhears(String who, String text) {
         var place = bot.newThread(TestBot.CONSOLE_ROOM);
         var incoming = new IncomingMessage(
-                new People.Account("unix", who),
+                People.Account.ofId("unix", who),
                 place,
                 text,
                 IncomingMessage.Addressing.OVERHEARD,

@@ -137,7 +137,7 @@ final class ClientConnection {
         sendQueue.put(server.ackLine(place.thread()));
         at.room().relayToOthers(sendQueue, server.relayedLine(place, displayName(at), text));
         try {
-            handler.handle(new IncomingMessage(accountOf(at), place, text));
+            handler.handle(IncomingMessage.addressed(accountOf(at), place, text));
         } catch (RuntimeException e) {
             LOG.error("a line of {} was not taken", displayName(at), e);
             sendQueue.put(server.internalErrorLine(place));
@@ -148,7 +148,7 @@ final class ClientConnection {
     private People.Account accountOf(Membership at) {
         return at.person().equals(peer.user())
                 ? new People.Account("unix", at.person(), Optional.empty(), peer.login())
-                : new People.Account("unix", at.person(), Optional.of(peer.displayName()));
+                : new People.Account("unix", at.person(), Optional.of(peer.displayName()), Optional.empty());
     }
 
     /// Returns the name that the room sees. It includes the real user behind `as` and behind `sudo`.

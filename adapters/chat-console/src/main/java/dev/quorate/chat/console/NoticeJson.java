@@ -20,10 +20,6 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     /// Digests are shortened to their first characters, as people type them.
     private static final int SHORT_DIGEST_LENGTH = 8;
 
-    public NoticeJson(Instant at, Place place) {
-        this(at, place, Optional.empty());
-    }
-
     /// `first`: the card of this run, or a finding of this incident, was not shown in this room before.
     public List<ObjectNode> render(Notice notice, boolean first) {
         return switch (notice) {

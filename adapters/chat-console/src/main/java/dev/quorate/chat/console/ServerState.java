@@ -138,6 +138,6 @@ final class ServerState {
     }
 
     private NoticeJson jsonAt(Place place) {
-        return new NoticeJson(clock.now(), place);
+        return new NoticeJson(clock.now(), place, Optional.empty());
     }
 }

@@ -14,10 +14,6 @@ import jdk.net.ExtendedSocketOptions;
 ///
 /// - `login`: the original login before `sudo` or `su`; empty if it is the same user or unknown
 public record SocketPeer(String user, boolean root, Optional<String> login) {
-    /// Creates a peer that logged in as this user, as far as is known.
-    SocketPeer(String user, boolean root) {
-        this(user, root, Optional.empty());
-    }
 
     /// Identifies the peer of a socket. Tests use it to connect as other users.
     public interface Source {
@@ -29,7 +25,7 @@ public record SocketPeer(String user, boolean root, Optional<String> login) {
     public static SocketPeer fromKernel(SocketChannel channel) throws IOException {
         var user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
         var root = FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName("root");
-        return new SocketPeer(user.getName(), user.equals(root));
+        return new SocketPeer(user.getName(), user.equals(root), Optional.empty());
     }
 
     /// Returns this peer with the original login of the process at the other end, if that is known.

@@ -54,8 +54,8 @@ final class ConsoleChatTest {
             rawClient.send("{\"say\":\"health\"}");
             var thread = rawClient.next().path("heard").asText();
             assertThat(fixture.nextReceived())
-                    .isEqualTo(new IncomingMessage(
-                            new People.Account("unix", ME), new Place("console:ops", thread), "health"));
+                    .isEqualTo(IncomingMessage.addressed(
+                            People.Account.ofId("unix", ME), new Place("console:ops", thread), "health"));
         }
     }
 
@@ -161,7 +161,8 @@ final class ConsoleChatTest {
 
     @Test
     void with_allow_as_root_speaks_as_anybody_and_the_others_see_who_it_was() throws Exception {
-        try (var drill = new ConsoleFixture(directory.resolve("drill.sock"), true, _ -> new SocketPeer("root", true));
+        try (var drill = new ConsoleFixture(
+                        directory.resolve("drill.sock"), true, _ -> new SocketPeer("root", true, Optional.empty()));
                 var rawClient = drill.rawClient();
                 var other = drill.rawClient().in("ops")) {
             rawClient.send("{\"room\":\"ops\",\"as\":\"alice\"}").send("{\"say\":\"approve 7f3a\"}");
@@ -185,7 +186,9 @@ final class ConsoleChatTest {
     @Test
     void with_allow_as_only_root_speaks_as_anybody() throws Exception {
         try (var drill = new ConsoleFixture(
-                        directory.resolve("drill.sock"), true, _ -> new SocketPeer("mallory", false));
+                        directory.resolve("drill.sock"),
+                        true,
+                        _ -> new SocketPeer("mallory", false, Optional.empty()));
                 var rawClient = drill.rawClient()) {
             rawClient.send("{\"room\":\"ops\",\"as\":\"alice\"}");
             assertThat(rawClient.text()).contains("only root may, and you are mallory");
@@ -294,7 +297,9 @@ final class ConsoleChatTest {
     }
 
     private void tellIncident(Notice.Incident.Stage stage, Report report) {
-        fixture.tell("console:ops", new Notice.Incident("prod/members/1", "prod", stage, report, List.of()));
+        fixture.tell(
+                "console:ops",
+                new Notice.Incident("prod/members/1", "prod", stage, report, List.of(), Optional.empty()));
     }
 
     @Test

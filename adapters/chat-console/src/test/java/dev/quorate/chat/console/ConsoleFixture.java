@@ -51,9 +51,9 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
                         List.of("console:ops", "console:dev"),
                         allowAs ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY,
                         new MemoryPeople(Map.of(
-                                new People.Account("unix", "alice"), new Person("alice", Set.of()),
-                                new People.Account("unix", "bob"), new Person("bob", Set.of()),
-                                new People.Account("unix", System.getProperty("user.name")),
+                                People.Account.ofId("unix", "alice"), new Person("alice", Set.of()),
+                                People.Account.ofId("unix", "bob"), new Person("bob", Set.of()),
+                                People.Account.ofId("unix", System.getProperty("user.name")),
                                         new Person("me", Set.of()))),
                         login -> login,
                         Optional.empty(),

@@ -48,7 +48,7 @@ final class NoticeJsonTest {
     @Test
     void the_shell_lines_of_a_refusal_are_an_indented_block() {
         var work = Remedy.of(List.of(new Cure.ByHand("Restart it:", "down &&", "up")));
-        var line = new NoticeJson(Samples.AT, new Place("console:ops", "1"))
+        var line = new NoticeJson(Samples.AT, new Place("console:ops", "1"), Optional.empty())
                 .render(new Notice.Refused(new Refusal(RefusalCode.UNSPECIFIED, "No.", "Why.", work)), true)
                 .getFirst();
 
@@ -114,7 +114,8 @@ final class NoticeJsonTest {
                                 "prod",
                                 Notice.Incident.Stage.BEGUN,
                                 Report.of(List.of(Report.Row.headline("prod is degraded."))),
-                                List.of("alice"))),
+                                List.of("alice"),
+                                Optional.empty())),
                 Map.entry(
                         "error",
                         new Notice.Broken(
@@ -125,7 +126,8 @@ final class NoticeJsonTest {
 
     private static List<ObjectNode> of(Notice notice) {
         var first = notice instanceof Notice.CardShown(var card) && card.state() == RunState.WAITING;
-        return new NoticeJson(Samples.AT, new Place("console:ops", "20261122-021140-1")).render(notice, first);
+        return new NoticeJson(Samples.AT, new Place("console:ops", "20261122-021140-1"), Optional.empty())
+                .render(notice, first);
     }
 
     private static String json(Notice notice) throws IOException {

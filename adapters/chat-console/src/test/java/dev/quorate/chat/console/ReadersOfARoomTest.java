@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +74,7 @@ final class ReadersOfARoomTest {
         return Stream.of(
                 new Notice.Reported(DIAGNOSIS),
                 new Notice.Abridged(new Notice.Reported("run", DIAGNOSIS, Notice.Audience.ROOM), DIAGNOSIS.text()),
-                new Notice.Incident("id", "prod", Notice.Incident.Stage.BEGUN, DIAGNOSIS, List.of()),
+                new Notice.Incident("id", "prod", Notice.Incident.Stage.BEGUN, DIAGNOSIS, List.of(), Optional.empty()),
                 new Notice.Refused(
                         new Refusal(RefusalCode.UNSPECIFIED, "No.", "Down.", "Wait."),
                         Notice.Audience.ROOM,
@@ -83,7 +84,10 @@ final class ReadersOfARoomTest {
     /// Returns all that each connection has received.
     private Map<String, String> readAnswer(Notice answer) throws Exception {
         var read = new HashMap<String, String>();
-        try (var bot = new ConsoleFixture(directory.resolve("chat.sock"), true, _ -> new SocketPeer("root", true))
+        try (var bot = new ConsoleFixture(
+                                directory.resolve("chat.sock"),
+                                true,
+                                _ -> new SocketPeer("root", true, Optional.empty()))
                         .on("ask", answer, new Notice.Answered("end"));
                 var alice = join(bot, "alice");
                 var bob = join(bot, "bob");

@@ -56,7 +56,7 @@ final class SharedSocketTest {
         return new ConsoleFixture(
                 directory.resolve("chat.sock"),
                 false,
-                _ -> new SocketPeer("bob", false),
+                _ -> new SocketPeer("bob", false, Optional.empty()),
                 Samples.AT,
                 Optional.of(new ConsoleChat.SharedSocket(shared(), admits)));
     }

@@ -37,7 +37,7 @@ record PostHandler(MessageHandler handler, MessageIndex index) {
         if (addressing != IncomingMessage.Addressing.OVERHEARD
                 || (!root.isEmpty() && index.isOurThread(channel, root))) {
             handler.handle(new IncomingMessage(
-                    new People.Account(MattermostDialect.CHAT_NAME, user),
+                    People.Account.ofId(MattermostDialect.CHAT_NAME, user),
                     MattermostDialect.toPlace(channel, user, id, root),
                     ChatInputNormalizer.unquote(mention.replaceFirst("").strip()),
                     addressing,

@@ -46,7 +46,7 @@ record ReactionHandler(MattermostRest rest, MessageHandler handler) {
             var root = post.path("root_id").asText();
             var at = reaction.path("create_at").asLong();
             handler.handle(new IncomingMessage(
-                    new People.Account(MattermostDialect.CHAT_NAME, user),
+                    People.Account.ofId(MattermostDialect.CHAT_NAME, user),
                     MattermostDialect.toPlace(channel, user, id, root),
                     post.path("props").path(COMMAND_PROP).asText(),
                     IncomingMessage.Addressing.ADDRESSED,

@@ -65,7 +65,8 @@ class MattermostRendererTest extends RenderingContract<MattermostMessage> {
     @Test
     void a_message_of_the_watch_links_to_its_cluster_below_the_command() {
         var report = Report.of(List.of(Report.Row.headline("prod is degraded."), Report.Row.command("diagnose")));
-        var incident = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, report, List.of());
+        var incident =
+                new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, report, List.of(), Optional.empty());
         assertThat(new MattermostRenderer(Optional.of(new WebPageAddress("https://q.example")))
                         .renderNotice(incident)
                         .message()

@@ -16,21 +16,6 @@ public record EtcdAccess(
         Optional<SshTunnelPort> tunnel,
         RemoteCredentials remote) {
 
-    /// With credentials that are on this machine.
-    public EtcdAccess(
-            Optional<Tls> tls,
-            Optional<Login> login,
-            Path snapshotDirectory,
-            SharedEventLoops loops,
-            Optional<SshTunnelPort> tunnel) {
-        this(tls, login, snapshotDirectory, loops, tunnel, Optional::empty);
-    }
-
-    /// Connects directly, with threads of its own.
-    public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory) {
-        this(tls, login, snapshotDirectory, new SharedEventLoops(), Optional.empty());
-    }
-
     /// The service that keeps the certificates or the password. It is asked before a member's time to answer begins.
     public interface RemoteCredentials {
         /// Waits only while there are none yet. Returns a clause that says why there are still none.

@@ -140,8 +140,8 @@ public final class PartialSnapshot extends OutputStream {
         // Clients may have written before the stream began, and a replay cannot start earlier than the file ends.
         var stored = SnapshotAlarmCache.readDatabaseEnd(partFile).map(DatabaseEnd::revision);
         var revision = Math.max(origin.revision(), stored.orElse(0L));
-        var snapshot = new Snapshot(origin.at(), target.toString(), file.size(), sum.get(), revision)
-                .with(Provenance.OF_A_PLAN.from(origin.cluster()).withSequence(sequence));
+        var snapshot = Snapshot.of(origin.at(), target.toString(), file.size(), sum.get(), revision)
+                .withProvenance(Provenance.OF_A_PLAN.from(origin.cluster()).withSequence(sequence));
         commit(snapshot, Optional.of(origin.endpoint().toString()));
         return Optional.of(snapshot);
     }

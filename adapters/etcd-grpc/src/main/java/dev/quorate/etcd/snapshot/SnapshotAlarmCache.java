@@ -26,7 +26,7 @@ final class SnapshotAlarmCache {
         alarmsByChecksum
                 .keySet()
                 .retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
-        return snapshots.stream().map(one -> one.with(findAlarms(one))).toList();
+        return snapshots.stream().map(one -> one.withAlarms(findAlarms(one))).toList();
     }
 
     /// A file that cannot be read now is tried again with the next listing.

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Cancellation;
@@ -174,9 +175,8 @@ public final class SnapshotDirectory implements SnapshotFolder {
                 throw new OffSiteStorage.DamagedCopy("it does not match its checksum");
             }
             var path = directory.resolve(name).toString();
-            var received =
-                    new Snapshot(described.at(), path, described.bytes(), described.sha256(), described.revision());
-            part.commit(received.with(described.provenance()), Optional.empty());
+            var received = described.withPath(path).withAlarms(List.of()).withLogin(new SnapshotLogin.Unknown());
+            part.commit(received, Optional.empty());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Cancellation.Preempted("I am shutting down");
@@ -205,8 +205,9 @@ public final class SnapshotDirectory implements SnapshotFolder {
                 .orElseThrow(() -> new IOException("it is not an etcd database"));
         var written = Files.getLastModifiedTime(file).toInstant();
         var at = written.isAfter(now) ? now : written;
-        var imported = new Snapshot(at, file.toString(), Files.size(file), sum, end.revision());
-        SnapshotMetadataFile.write(imported.with(Provenance.by(Provenance.Maker.OTHER_TOOL)), Optional.empty());
+        var imported = Snapshot.of(at, file.toString(), Files.size(file), sum, end.revision());
+        SnapshotMetadataFile.write(
+                imported.withProvenance(Provenance.by(Provenance.Maker.OTHER_TOOL)), Optional.empty());
         return true;
     }
 

@@ -52,7 +52,7 @@ public final class SnapshotLoginVerifier {
             return checkLogins(newestFirst, hasToken);
         } catch (CredentialsUnavailableException _) {
             return newestFirst.stream()
-                    .map(snapshot -> snapshot.with(new SnapshotLogin.Unchecked()))
+                    .map(snapshot -> snapshot.withLogin(new SnapshotLogin.Unchecked()))
                     .toList();
         }
     }
@@ -68,7 +68,7 @@ public final class SnapshotLoginVerifier {
                         .isPresent();
         return newestFirst.stream()
                 .map(snapshot -> findStoredAuth(snapshot, user)
-                        .map(auth -> snapshot.with(checkLogin(auth, user, password, neededNow)))
+                        .map(auth -> snapshot.withLogin(checkLogin(auth, user, password, neededNow)))
                         .orElse(snapshot))
                 .toList();
     }

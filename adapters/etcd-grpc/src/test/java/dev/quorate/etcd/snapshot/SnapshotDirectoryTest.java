@@ -64,13 +64,13 @@ final class SnapshotDirectoryTest {
         var kept = keep("kept.db", snapshot(), NOON).orElseThrow();
         assertThat(snapshotDirectory.snapshots()).contains(kept);
         assertThat(kept)
-                .isEqualTo(new Snapshot(
+                .isEqualTo(Snapshot.of(
                                 NOON,
                                 directory.resolve("kept.db").toString(),
                                 1024 + 32,
                                 HexFormat.of().formatHex(sha256(snapshot())),
                                 42)
-                        .with(Provenance.OF_A_PLAN
+                        .withProvenance(Provenance.OF_A_PLAN
                                 .from(new ClusterId(7))
                                 .withSequence(new Provenance.Sequence("4cb9faee1ea79cb4", 1_795_348_800_000L))));
     }
@@ -82,7 +82,7 @@ final class SnapshotDirectoryTest {
         assertThat(snapshotDirectory.snapshots().getFirst().provenance()).isSameAs(first.provenance());
 
         new SnapshotDirectory(directory)
-                .writeMetadata(kept.with(kept.provenance().heldBecause("keys were lost")));
+                .writeMetadata(kept.withProvenance(kept.provenance().heldBecause("keys were lost")));
         assertThat(snapshotDirectory.snapshots().getFirst().provenance().held()).contains("keys were lost");
 
         Files.delete(Path.of(kept.path()));

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StaticPod;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -17,7 +18,7 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
     Optional<UnitFacts> addContainer(UnitFacts unit) {
         return unit.supervisor() instanceof StaticPod
                 ? PodManifestParser.parseEtcdPod(report.text("manifest"))
-                        .map(pod -> withPod(unit, pod.with(new RivalManifestFinder(report, pod).findRivals())))
+                        .map(pod -> withPod(unit, pod.withRivals(new RivalManifestFinder(report, pod).findRivals())))
                 : Optional.of(ContainerRun.of(unit.expanded(unit.arguments()))
                         .map(run -> withRunContainer(unit, run))
                         .orElse(unit));
@@ -42,7 +43,8 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
                 && parseNumber(report.text("uptime")) - systemd.activeSinceSeconds() < MIN_UPTIME_SECONDS;
         var state = new UnitState(
                 young && unit.running() ? "activating" : unit.activeState(), unit.subState(), unit.mainPid());
-        var container = new Container(run.engine(), run.image(), run.command(), variables, mounts, unread, "");
+        var container =
+                new Container(run.engine(), run.image(), run.command(), variables, mounts, unread, "", List.of());
         return copyUnit(unit, state, unit.enablement(), container);
     }
 
@@ -74,26 +76,15 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
 
     private static UnitFacts copyUnit(UnitFacts unit, UnitState state, String enablement, Container container) {
         var pod = unit.supervisor() instanceof StaticPod;
-        return new UnitFacts(
-                unit.name(),
-                unit.fragmentPath(),
-                "",
-                unit.loadState(),
-                state.active(),
-                state.sub(),
-                unit.restart(),
-                unit.restarts(),
-                unit.needsReload(),
-                unit.dropIns(),
-                unit.loadedDropIns(),
-                pod ? new TreeMap<>() : unit.environment(),
-                unit.environmentFiles(),
-                pod ? container.command() : unit.arguments(),
-                state.pid(),
-                enablement,
-                Optional.empty(),
-                unit.settingsFiles(),
-                Optional.of(container));
+        return unit.withUser("")
+                .withActiveState(state.active())
+                .withSubState(state.sub())
+                .withEnvironment(pod ? new TreeMap<>() : unit.environment())
+                .withArguments(pod ? container.command() : unit.arguments())
+                .withMainPid(state.pid())
+                .withEnablement(enablement)
+                .withConfigFile(Optional.empty())
+                .withContainer(Optional.of(container));
     }
 
     private static long parseNumber(String text) {

@@ -56,11 +56,18 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
         var files = parseFiles(String.join("\n", report.values("files")));
         var addresses =
                 findMatches(ADDRESS, "addresses").map(found -> found.group(1)).toList();
-        return new HostExam(
-                        lines, certificates, disks, files, parseMemory(), parseProcess(), addresses, parseListeners())
-                .with(parseTimes(), SocketStatsParser.parse(report.text("connections")))
-                .with(parseLookups())
-                .with(parseBoot())
+        return HostExam.ofLog(lines)
+                .withCertificates(certificates)
+                .withDisks(disks)
+                .withFiles(files)
+                .withMemory(parseMemory())
+                .withProcess(parseProcess())
+                .withAddresses(addresses)
+                .withListeners(parseListeners())
+                .withTimeline(parseTimes())
+                .withConnections(SocketStatsParser.parse(report.text("connections")))
+                .withLookups(parseLookups())
+                .withBoot(parseBoot())
                 .lacking(parseUnread());
     }
 

@@ -110,8 +110,9 @@ public final class HostFactsParser {
                 fullFacts.tools(),
                 // A step may just have moved other files into place.
                 findDataDirectory()
-                        .map(path ->
-                                fullFacts.symptoms().ownedBy(parseSymptoms(path).owners()))
+                        .map(path -> fullFacts
+                                .symptoms()
+                                .withOwners(parseSymptoms(path).owners()))
                         .orElse(fullFacts.symptoms()),
                 fullFacts.toolVersions(),
                 parseDependents()));
@@ -223,7 +224,7 @@ public final class HostFactsParser {
         var unit = parseUnit();
         var inContainer = unit.filter(one -> one.container().isPresent());
         if (installed.isPresent() && (foreign.isPresent() || unit.isEmpty() || inContainer.isPresent())) {
-            return new Foreign(installed.get());
+            return new Foreign(installed.get(), Optional.empty());
         }
         if (foreign.isPresent() && inContainer.filter(one -> !one.stopped()).isEmpty()) {
             return new Foreign(
@@ -290,8 +291,8 @@ public final class HostFactsParser {
         var mode = seen.text("mode").lines().findFirst().orElse("").split(" ", 3);
         var entries = seen.values("entry").stream().distinct().toList();
         var wal = seen.value("wal").map(Base64.getMimeDecoder()::decode).flatMap(WalHeader::readIdentity);
-        return new DataDirectory(path, seen.has("mode"), mode[0], mode.length > 1 ? mode[1] : "", entries, wal)
-                .at(parseDataTimes(seen.text("mode")));
+        return DataDirectory.of(path, seen.has("mode"), mode[0], mode.length > 1 ? mode[1] : "", entries, wal)
+                .withTimes(parseDataTimes(seen.text("mode")));
     }
 
     /// Parses `stat` lines (mode, owner, birth, last write, blocks) for the directory, `member` and each file in it. A

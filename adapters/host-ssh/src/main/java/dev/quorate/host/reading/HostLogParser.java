@@ -58,7 +58,7 @@ public record HostLogParser(ScriptOutput report, Redactor redaction) {
     }
 
     private static LogLine redact(LogLine line, LineRedactor blocks) {
-        return new LogLine(line.at(), line.source(), blocks.redactNext(line.text()));
+        return LogLine.parse(line.at(), line.source(), blocks.redactNext(line.text()));
     }
 
     List<LogLine> parseLines() {
@@ -99,14 +99,14 @@ public record HostLogParser(ScriptOutput report, Redactor redaction) {
         }
         var at = Instant.ofEpochSecond(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)) * 1000);
         var bySystemd = parts.group(3).startsWith("systemd[") || parts.group(3).startsWith("(");
-        return Optional.of(new LogLine(at, bySystemd ? Source.SYSTEMD : defaultSource, parts.group(4)));
+        return Optional.of(LogLine.parse(at, bySystemd ? Source.SYSTEMD : defaultSource, parts.group(4)));
     }
 
     private static Optional<LogLine> parseContainerLine(String line) {
         var parts = CONTAINER_LINE.matcher(line);
         try {
             return parts.matches()
-                    ? Optional.of(new LogLine(Instant.parse(parts.group(1)), parts.group(2)))
+                    ? Optional.of(LogLine.ofEtcd(Instant.parse(parts.group(1)), parts.group(2)))
                     : Optional.empty();
         } catch (DateTimeParseException _) {
             return Optional.empty();

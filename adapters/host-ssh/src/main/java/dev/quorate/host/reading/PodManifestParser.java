@@ -77,7 +77,7 @@ final class PodManifestParser {
         var key = etcd.has("command") ? "command" : "args";
         etcd.remove(List.of("args", "startupProbe", "livenessProbe")).put(key, Container.COMMAND);
         return new Container(
-                "kubelet", etcd.path("image").asText(), command, variables, mounts, List.of(), toYaml(root));
+                "kubelet", etcd.path("image").asText(), command, variables, mounts, List.of(), toYaml(root), List.of());
     }
 
     private static String findHostPath(JsonNode root, JsonNode mount) {

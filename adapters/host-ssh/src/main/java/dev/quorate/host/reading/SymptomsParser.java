@@ -3,6 +3,7 @@ package dev.quorate.host.reading;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.host.script.ScriptArguments;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -38,7 +39,9 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
                         .map(MatchResult::group)
                         .collect(Collectors.toCollection(TreeSet::new)),
                 report.text("last-lines").lines().toList(),
-                findCertificate());
+                findCertificate(),
+                List.of(),
+                Optional.empty());
     }
 
     /// Uses the last certificate file in the report, because the setting that is read last wins.
@@ -54,7 +57,7 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
         return CertificateChain.parse(pem).map(chain -> {
             var names = new TreeSet<>(chain.names());
             names.removeIf(HOST_NAME.asMatchPredicate().negate());
-            return new Symptoms.Certificate(path, chain.from(), chain.until(), names);
+            return new Symptoms.Certificate(path, chain.from(), chain.until(), names, Optional.empty());
         });
     }
 

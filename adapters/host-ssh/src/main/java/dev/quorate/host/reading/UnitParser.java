@@ -67,7 +67,8 @@ record UnitParser(Map<String, JsonNode> unit) {
                 property("MainPID").asLong(),
                 readEnablement(),
                 computes ? config : Optional.empty(),
-                botSettingsFiles);
+                botSettingsFiles,
+                Optional.empty());
     }
 
     /// A start lock is no setting: a plan that lifts it expects the same drop-ins before and after.

@@ -116,10 +116,10 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
 
     /// Returns empty if the database is missing or unreadable.
     Optional<DatabaseEnd> database() {
-        return database.map(stored -> walEnd().map(end -> stored.logged(entries.findLast(stored.index()))
+        return database.map(stored -> walEnd().map(end -> stored.withLastWrite(entries.findLast(stored.index()))
                         .ownedBy(members.owner())
-                        .reproducible(canRebuildDatabase(stored))
-                        .withMembers(members.toMembership(stored).membersAtCommit(end.commit())))
+                        .withReproducible(canRebuildDatabase(stored))
+                        .withMembersAndLearners(members.toMembership(stored).membersAtCommit(end.commit())))
                 .orElse(stored));
     }
 

@@ -272,7 +272,7 @@ final class HostFactsParserTest {
         var report = Fixtures.text("look-running.out")
                 .replace("/system.slice/etcd2.service\n", "/kubepods.slice/pod1/cri-containerd-1.scope\n");
         assertThat(reading(report, Optional.empty()).parseFacts(MIDDLE).owner())
-                .isEqualTo(new HostView.Foreign("kubelet (a static pod)"));
+                .isEqualTo(new HostView.Foreign("kubelet (a static pod)", Optional.empty()));
     }
 
     @Test
@@ -302,7 +302,7 @@ final class HostFactsParserTest {
         var inPod = running.replace("/system.slice/etcd2.service\n", "/kubepods.slice/pod1\n");
         for (var report : List.of(inPod, "manager\0rke2\0unit\0\0")) {
             assertThat(reading(report, Optional.empty()).parseFacts(MIDDLE).owner())
-                    .isEqualTo(new HostView.Foreign("rke2"));
+                    .isEqualTo(new HostView.Foreign("rke2", Optional.empty()));
         }
         assertThat(reading(running, Optional.empty()).parseFacts(MIDDLE).owner())
                 .isInstanceOf(HostView.Unit.class);

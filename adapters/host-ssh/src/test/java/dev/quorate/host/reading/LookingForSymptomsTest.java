@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,7 +141,8 @@ final class LookingForSymptomsTest {
                         file.toString(),
                         Instant.parse("2024-01-01T00:00:00Z"),
                         Instant.parse("2025-01-01T00:00:00Z"),
-                        new TreeSet<>(List.of("10.0.1.2", "node2.example"))));
+                        new TreeSet<>(List.of("10.0.1.2", "node2.example")),
+                        Optional.empty()));
     }
 
     @ParameterizedTest

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +118,7 @@ public final class RealLogTest {
             }
             member.stop();
             var whole = read(1).database().orElseThrow();
-            assertThat(whole.oldest()).startsWith(new StoredChange(first, 2, 2));
+            assertThat(whole.oldest()).startsWith(new StoredChange(first, 2, 2, new TreeMap<>()));
             assertThat(whole.contradicts(Map.of(first, 2L), List.of())).isFalse();
             assertThat(whole.contradicts(Map.of(first, 3L), List.of())).isTrue();
 

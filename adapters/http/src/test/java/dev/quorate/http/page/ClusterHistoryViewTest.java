@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Past;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,8 @@ final class ClusterHistoryViewTest {
 
     /// Counts the separate lines in the charts of the response time, the fsync and the size.
     private static List<Long> countLines(List<Past.Point> recent, List<Past.Point> sizes) {
-        var past = new Past(Map.of(new Address("10.0.1.1"), new Past.Course(recent, sizes)), List.of());
+        var past = Past.NONE.withMembers(
+                Map.of(new Address("10.0.1.1"), new Past.Course(recent, sizes, Optional.empty())));
         return ClusterHistoryView.of(past, HistoryRange.HOUR, SiteLink.to("/"), NOW).charts().stream()
                 .map(chart -> chart.series()
                         .getFirst()

@@ -64,7 +64,7 @@ public final class RecordBookmark {
         if (lastSaved.filter(before -> before.position() >= end.position()).isPresent()) {
             return;
         }
-        lastSaved = Optional.of(new AuditCheckpoint(end.position(), end.head()));
+        lastSaved = Optional.of(new AuditCheckpoint(end.position(), end.head(), ""));
         try {
             write(lastSaved.get().toShortText());
         } catch (IOException e) {

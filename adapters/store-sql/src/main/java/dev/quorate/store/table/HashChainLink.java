@@ -29,6 +29,6 @@ record HashChainLink(long position, String head, String text, long lastDelivery,
     }
 
     AuditCheckpoint checkpoint() {
-        return new AuditCheckpoint(position, head);
+        return new AuditCheckpoint(position, head, "");
     }
 }

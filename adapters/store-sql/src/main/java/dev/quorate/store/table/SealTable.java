@@ -35,7 +35,7 @@ public record SealTable(Jdbi database, RowSigner signatures) {
         var mac = EventSeal.Origin.WRITTEN.sign(signatures, position, head, latest);
         var insert = "insert into seal (position, run_id, sequence, head, heard, mac) values (?, ?, ?, ?, ?, ?)";
         transaction.execute(insert, position, run, sequence, head, latest, mac);
-        return new AuditCheckpoint(position, head);
+        return new AuditCheckpoint(position, head, "");
     }
 
     /// Adds the hash of this run alone to the checkpoint at which its last event was sealed.
@@ -49,14 +49,14 @@ public record SealTable(Jdbi database, RowSigner signatures) {
 
     public AuditCheckpoint lastCheckpoint() {
         var last = database.withHandle(SealTable::readLastSeal);
-        return new AuditCheckpoint(last.position(), last.head());
+        return new AuditCheckpoint(last.position(), last.head(), "");
     }
 
     /// Returns the last event up to this position.
     AuditCheckpoint findCheckpointUpTo(long position) {
         var query = "select position, head from seal where position <= ? order by position desc limit 1";
         return database.withHandle(handle -> handle.select(query, position)
-                .map((row, _) -> new AuditCheckpoint(row.getLong("position"), row.getString("head")))
+                .map((row, _) -> new AuditCheckpoint(row.getLong("position"), row.getString("head"), ""))
                 .findOne()
                 .orElse(AuditCheckpoint.EMPTY));
     }

@@ -219,7 +219,7 @@ final class ForgedRowsTest {
 
     private static IncomingMessage approval(String id) {
         return new IncomingMessage(
-                new People.Account("slack", "U024BE7LH"),
+                People.Account.ofId("slack", "U024BE7LH"),
                 new Place("slack:C024BE91L", "1712345678.000100"),
                 "approve 7f3a",
                 IncomingMessage.Addressing.ADDRESSED,

@@ -148,7 +148,7 @@ final class AlarmThreadSender<M> {
                 .toList();
         var notice = main.notice();
         var report = main.toReport(missed, findBeginning(batch, thread));
-        var whole = new Notice.Incident(notice.id(), notice.cluster(), notice.stage(), report, calls);
+        var whole = new Notice.Incident(notice.id(), notice.cluster(), notice.stage(), report, calls, Optional.empty());
         return attempt == Attempt.HEADLINE_IN_CHANNEL ? whole.headlineOnly() : whole;
     }
 

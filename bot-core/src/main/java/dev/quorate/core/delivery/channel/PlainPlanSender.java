@@ -96,7 +96,7 @@ final class PlainPlanSender<M> {
         var parts = new ArrayList<Part<M>>();
         for (var text : FullPlanLayout.splitWithSummary(card, maxChars)) {
             var message = renderer.tryRenderPlain(
-                    new MessageLayout(List.of(), text.lines().map(Line::of).toList(), false, Optional.empty()));
+                    MessageLayout.of(List.of(), text.lines().map(Line::of).toList(), false, Optional.empty()));
             if (message.isEmpty()) {
                 return renderParts(card, maxChars * 3 / 4);
             }

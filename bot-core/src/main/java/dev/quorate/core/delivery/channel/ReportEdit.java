@@ -54,7 +54,8 @@ record ReportEdit(AlarmThread thread, int position, PendingTurn latest) {
     <M> Edit<M> toEdit() {
         var notice = latest.notice();
         var report = posted().report().offering(listButtons());
-        var message = new Notice.Incident(notice.id(), notice.cluster(), notice.stage(), report, posted().calls());
+        var message = new Notice.Incident(
+                notice.id(), notice.cluster(), notice.stage(), report, posted().calls(), Optional.empty());
         var brief = latest.isOver() ? "Resolved at " : isOutdated() ? "Outdated since " : "Last updated at ";
         return new Edit.StateOnTop<>(describeState(), brief + formatTurnTime() + ".", message);
     }

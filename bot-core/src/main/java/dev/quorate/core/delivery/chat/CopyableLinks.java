@@ -27,8 +27,8 @@ public final class CopyableLinks {
             for (var at = 0; at < parts.length; at++) {
                 spans.add(
                         at % 2 == 1
-                                ? new Span(parts[at].replace("@", "%40"), Style.CODE)
-                                : new Span(parts[at], Style.PLAIN));
+                                ? new Span(parts[at].replace("@", "%40"), Style.CODE, 0)
+                                : new Span(parts[at], Style.PLAIN, 0));
             }
         }
         return new Line(spans).withUrlsAsCode();

@@ -110,14 +110,7 @@ public final class KubernetesAccessDetector implements Detector {
         var told = finding.meaning("So I cannot check etcd there. It may be healthy, so restart and replace nothing.");
         return seen.health() instanceof ClusterHealth.Clear
                 ? closed.stream()
-                        .map(member -> new Finding(
-                                told.code(),
-                                Severity.WARNING,
-                                new Subject.Host(member.host()),
-                                told.summary(),
-                                told.evidence(),
-                                told.meaning(),
-                                told.cures()))
+                        .map(member -> told.withSeverity(Severity.WARNING).withSubject(new Subject.Host(member.host())))
                         .toList()
                 : List.of(told);
     }

@@ -113,7 +113,7 @@ public record StartLog(List<LogLine> lines) {
                 .toList();
         return read.isEmpty()
                 ? host.facts().symptoms().lastLines().stream()
-                        .map(text -> new LogLine(seen.at(), text))
+                        .map(text -> LogLine.ofEtcd(seen.at(), text))
                         .toList()
                 : read;
     }

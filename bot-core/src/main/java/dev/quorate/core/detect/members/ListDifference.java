@@ -27,7 +27,7 @@ public record ListDifference(ClusterState seen, ClusterState alike, ClusterHealt
                 .filter(Answered::isServing)
                 .map(ListDifference::readList)
                 .min(likeliestFirst(seen))
-                .map(list -> seen.with(seen.endpoints().stream()
+                .map(list -> seen.withEndpoints(seen.endpoints().stream()
                         .map(view -> replaceList(view, list))
                         .toList()))
                 .flatMap(alike -> alike.health() instanceof ClusterHealth.Clear health
@@ -121,6 +121,6 @@ public record ListDifference(ClusterState seen, ClusterState alike, ClusterHealt
 
     /// A member publishes its name and client URLs at each start, so they differ for a moment in a healthy cluster.
     private static Member dropNames(Member entry) {
-        return new Member(entry.id(), "", entry.peerUrls(), List.of(), entry.learner());
+        return entry.withName("").withClientUrls(List.of()).withLabel(Optional.empty());
     }
 }

@@ -17,19 +17,22 @@ import java.util.function.UnaryOperator;
 /// Pure.
 public record WorkForecast(ClusterState seen) {
     /// Empty for work after which etcd may start or the bot sees more. Only a new observation tells what follows then.
-    public Optional<ClusterState> after(PodWork.Effect effect) {
+    public Optional<ClusterState> predict(PodWork.Effect effect) {
         var pods = effect.pods();
         return switch (effect.work()) {
             case LOOK, KEEP_VOLUME -> Optional.of(seen);
             case HOLD -> Optional.of(stopEtcd(pods));
             case PAUSE_ROLLOUT ->
-                Optional.of(
-                        change(pod -> pod.with(pod.set().withPartition(pod.set().firstOrdinal() + pods.size()))));
-            case MAKE_PARALLEL -> Optional.of(change(pod -> pod.with(pod.set().asParallel())));
-            case PUBLISH_UNREADY -> Optional.of(change(pod -> pod.with(pod.set().publishingUnready())));
+                Optional.of(change(pod -> pod.withSet(
+                        pod.set().withPartition(Optional.of(pod.set().firstOrdinal() + pods.size())))));
+            case MAKE_PARALLEL ->
+                Optional.of(change(pod -> pod.withSet(pod.set().withIsOrdered(false))));
+            case PUBLISH_UNREADY ->
+                Optional.of(change(pod -> pod.withSet(pod.set().withPublishesUnready(Optional.of(true)))));
             case PIN_VOLUME ->
-                Optional.of(change(pod ->
-                        pods.contains(pod.name()) ? pod.with(pod.template().withStorage(PodStorage.CLAIM)) : pod));
+                Optional.of(change(pod -> pods.contains(pod.name())
+                        ? pod.withTemplate(pod.template().withStorage(PodStorage.CLAIM))
+                        : pod));
             case REPAIR_OUTSIDE,
                     CONFIGURE_BOT,
                     NAME_IMAGE,
@@ -56,12 +59,12 @@ public record WorkForecast(ClusterState seen) {
                 .map(view -> seen.pod(seen.nameOf(view))
                                 .filter(pod -> pods.contains(pod.name()))
                                 .isPresent()
-                        ? new EndpointView.Silent(
+                        ? EndpointView.Silent.of(
                                 view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "connection refused")
                         : view)
                 .toList();
         var left = silenced.stream().map(view -> endServiceIfOutvoted(view, silenced));
-        return change(pod -> pods.contains(pod.name()) ? hold(pod) : pod).with(left.toList());
+        return change(pod -> pods.contains(pod.name()) ? hold(pod) : pod).withEndpoints(left.toList());
     }
 
     private static PodFacts hold(PodFacts pod) {
@@ -73,8 +76,9 @@ public record WorkForecast(ClusterState seen) {
                 repair.containers(),
                 repair.shellImage(),
                 repair.hookScript());
-        return pod.with(pod.template().withImage(PodTemplate.HELD_IMAGE))
-                .with(seenByKubelet, pod.unread())
+        return pod.withTemplate(pod.template().withImage(PodTemplate.HELD_IMAGE))
+                .withRepair(seenByKubelet)
+                .withUnread(pod.unread())
                 .asUnready(_ -> new PodFacts.Waiting("InvalidImageName", ""));
     }
 
@@ -101,8 +105,8 @@ public record WorkForecast(ClusterState seen) {
         var after = seen;
         for (var pod : ObservedPod.all(seen).toList()) {
             var view = pod.host().view();
-            var facts = view.facts().with(change.apply(pod.facts()));
-            after = after.with(new HostView.Reached(view.address(), view.evidence(), facts));
+            var facts = view.facts().withOwner(new HostView.Pod(change.apply(pod.facts())));
+            after = after.replaceHost(new HostView.Reached(view.address(), view.evidence(), facts));
         }
         return after;
     }

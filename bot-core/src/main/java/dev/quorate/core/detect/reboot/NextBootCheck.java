@@ -37,12 +37,12 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
         var unit = observed.unit().orElse(null);
         if (unit == null) {
             var hasNoEtcd = members.isEmpty() && observed.view().facts().owner() instanceof HostView.Nobody;
-            return hasNoEtcd ? List.of() : List.of(new StartUnchecked(Gap.NO_UNIT));
+            return hasNoEtcd ? List.of() : List.of(new StartUnchecked(Gap.NO_UNIT, List.of()));
         }
         var reasons =
                 new ArrayList<>(mayBeUp(observed, unit) ? judgeRunning(observed, unit) : judgeDown(observed, unit));
         if (members.size() > 1) {
-            reasons.add(new StartUnchecked(Gap.SEVERAL_MEMBERS));
+            reasons.add(new StartUnchecked(Gap.SEVERAL_MEMBERS, List.of()));
         }
         if (observed.hasWal()) {
             observed.disks().stream()
@@ -54,7 +54,7 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
                 var isUnread =
                         observed.disks().isEmpty() && observed.view().pod().isEmpty();
                 if (isUnread && reasons.stream().noneMatch(StartUnchecked.class::isInstance)) {
-                    reasons.add(new StartUnchecked(Gap.DISK_UNKNOWN));
+                    reasons.add(new StartUnchecked(Gap.DISK_UNKNOWN, List.of()));
                 }
             }
         }
@@ -111,7 +111,7 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
         } else if (unit.supervisor() instanceof SystemdUnit own
                 && !own.fenced()
                 && !NextBootDetector.isStartedByBoot(observed, unit)) {
-            reasons.add(new StartUnchecked(Gap.STARTER_UNKNOWN));
+            reasons.add(new StartUnchecked(Gap.STARTER_UNKNOWN, List.of()));
         }
         observed.member()
                 .flatMap(member -> VersionStep.of(seen, member, host))

@@ -147,10 +147,6 @@ public sealed interface RebootReason {
             details = List.copyOf(details);
         }
 
-        StartUnchecked(Gap gap) {
-            this(gap, List.of());
-        }
-
         @Override
         public RebootCode code() {
             return RebootCode.START_UNCHECKED;

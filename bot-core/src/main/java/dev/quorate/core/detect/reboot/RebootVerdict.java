@@ -31,7 +31,7 @@ public record RebootVerdict(Address host, List<RebootReason> reasons, boolean al
     }
 
     /// Adds what only the asker knows, such as that the store could not be read.
-    public RebootVerdict with(RebootReason reason) {
+    public RebootVerdict withReason(RebootReason reason) {
         return new RebootVerdict(
                 host, Stream.concat(reasons.stream(), Stream.of(reason)).toList(), allowsUnchecked);
     }

@@ -101,6 +101,6 @@ public final class StartGate {
     }
 
     static StartVerdict refuseSettings(String why, String instead) {
-        return new StartVerdict.Unsafe(StartVerdict.Reason.SETTINGS, why, instead);
+        return new StartVerdict.Unsafe(StartVerdict.Reason.SETTINGS, why, Remedy.byHand(instead));
     }
 }

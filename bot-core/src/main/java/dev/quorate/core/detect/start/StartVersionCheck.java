@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
@@ -103,7 +104,9 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
                 : new StartVerdict.Unknown(
                         "I cannot tell " + missing + start.host()
                                 + ". If a newer minor version starts there, you cannot go back to the old version.",
-                        "Check the installed version. Then ask for a new plan, whose approval accepts this risk.");
+                        Remedy.byHand(
+                                "Check the installed version. Then ask for a new plan, whose approval accepts this"
+                                        + " risk."));
     }
 
     private boolean staysStopped(Address host) {

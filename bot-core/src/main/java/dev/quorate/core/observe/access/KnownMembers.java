@@ -101,7 +101,7 @@ public record KnownMembers(List<Url> start, int voters, Map<Url, Standing> chang
                 .toList();
     }
 
-    KnownMembers with(Url endpoint, Standing standing) {
+    KnownMembers withStanding(Url endpoint, Standing standing) {
         var next = new TreeMap<>(changes);
         next.put(endpoint, standing);
         if (start.contains(endpoint)) {

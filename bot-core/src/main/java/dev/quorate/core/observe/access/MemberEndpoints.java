@@ -70,7 +70,7 @@ public final class MemberEndpoints {
     private synchronized void addMembers(ClusterState seen, ClusterHealth.Clear health) {
         for (var view : seen.endpoints()) {
             if (hasMember(view, seen, health)) {
-                known = known.with(names.urlToDial(view.endpoint()), Standing.MEMBER);
+                known = known.withStanding(names.urlToDial(view.endpoint()), Standing.MEMBER);
             }
         }
     }
@@ -110,7 +110,8 @@ public final class MemberEndpoints {
         var hasLostMost = 2 * voters < known.voters();
         for (var view : outside) {
             if (!leftOut.contains(view) && !findStanding(view).equals(Optional.of(Standing.RETIRED))) {
-                known = known.with(names.urlToDial(view.endpoint()), hasLostMost ? Standing.MISSING : Standing.RETIRED);
+                known = known.withStanding(
+                        names.urlToDial(view.endpoint()), hasLostMost ? Standing.MISSING : Standing.RETIRED);
             }
         }
         if (!hasLostMost && leftOut.isEmpty()) {
@@ -128,7 +129,7 @@ public final class MemberEndpoints {
         var listed = seen.answered().stream()
                 .flatMap(view -> view.listedMembers().stream())
                 .toList();
-        var shown = seen.with(seen.endpoints().stream()
+        var shown = seen.withEndpoints(seen.endpoints().stream()
                 .filter(view -> view instanceof EndpointView.Answered
                         || listed.stream().anyMatch(member -> seen.isEndpointOf(member, view))
                         || switch (findStanding(view).orElse(Standing.MEMBER)) {
@@ -143,7 +144,8 @@ public final class MemberEndpoints {
                     && known.isRetired(names.hostToDial(address))
                     && shown.endpoints().stream()
                             .noneMatch(view -> view.endpoint().address().equals(address))) {
-                shown = shown.with(new HostView.Unreached(address, evidence, HostView.Obstacle.RETIRED, why, instead));
+                shown = shown.replaceHost(
+                        new HostView.Unreached(address, evidence, HostView.Obstacle.RETIRED, why, instead));
             }
         }
         return shown;

@@ -38,7 +38,7 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
     }
 
     private static EndpointView markAsBotStall(EndpointView last, String why) {
-        return new EndpointView.Silent(last.endpoint(), last.evidence(), EndpointView.Silence.BOT_LATE, why);
+        return EndpointView.Silent.of(last.endpoint(), last.evidence(), EndpointView.Silence.BOT_LATE, why);
     }
 
     /// A handshake or a login that runs out of time can look like any failure but a refusal.

@@ -13,20 +13,19 @@ public record Store(
         RevisionStore revisions,
         IncidentRecord incidents) {
 
-    public Store(AuditRecord auditRecord, Outbox outbox, Inbox inbox, Disk disk, HostOutputSpool spool) {
-        this(auditRecord, outbox, inbox, disk, spool, RevisionStore.NONE, IncidentRecord.NONE);
-    }
-
-    public Store(AuditRecord auditRecord, Outbox outbox, Inbox inbox, Disk disk) {
-        this(auditRecord, outbox, inbox, disk, HostOutputSpool.NONE);
-    }
-
     /// Makes a store without a disk that could fill up.
-    public Store(AuditRecord auditRecord, Outbox outbox, Inbox inbox) {
-        this(auditRecord, outbox, inbox, Disk.UNLIMITED);
+    public static Store of(AuditRecord auditRecord, Outbox outbox, Inbox inbox) {
+        return new Store(
+                auditRecord,
+                outbox,
+                inbox,
+                Disk.UNLIMITED,
+                HostOutputSpool.NONE,
+                RevisionStore.NONE,
+                IncidentRecord.NONE);
     }
 
-    public Store with(IncidentRecord recorded) {
+    public Store withIncidents(IncidentRecord recorded) {
         return new Store(auditRecord, outbox, inbox, disk, spool, revisions, recorded);
     }
 }

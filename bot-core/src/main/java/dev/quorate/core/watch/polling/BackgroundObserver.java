@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Vitals;
@@ -148,9 +147,12 @@ public final class BackgroundObserver {
         var vitals = new HashMap<>(seen.exam().endpoints());
         vitals.replaceAll((url, read) ->
                 polled.of(url).map(known -> mergeVitals(known, read)).orElse(read));
-        return seen.with(
-                new Examination(seen.exam().hosts(), vitals, environment.runs().apply(seen.name()), history.past())
-                        .withOwnKeys(seen.exam().ownKeys()));
+        // The stall belongs to an answer. An alarm must not come and go with the bot's own load.
+        return seen.withExam(seen.exam()
+                .withEndpoints(vitals)
+                .withRuns(environment.runs().apply(seen.name()))
+                .withPast(history.past())
+                .withLostLately(Duration.ZERO));
     }
 
     /// This observation opens connections of its own, so only the poll can see that a closed member still serves.
@@ -170,7 +172,7 @@ public final class BackgroundObserver {
                         (read, _) -> read.clientPort() instanceof Contact.Tls ? read : read.completedBy(known));
             }
         }
-        return seen.with(views).with(seen.exam().withEndpoints(vitals));
+        return seen.withEndpoints(views).withExam(seen.exam().withEndpoints(vitals));
     }
 
     /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation

@@ -86,7 +86,7 @@ public final class ClusterHistory {
     public synchronized Past past() {
         var members = new HashMap<Address, Past.Course>();
         byEndpoint.values().forEach(series -> members.put(series.host, series.toCourse()));
-        return new Past(members, events, deletion);
+        return Past.NONE.withMembers(members).withEvents(events).withDeletion(deletion);
     }
 
     synchronized long eventCount() {
@@ -107,7 +107,8 @@ public final class ClusterHistory {
         stored.members().forEach((endpoint, member) -> {
             var course = new Past.Course(
                     newerThan(POINT_RETENTION, now, member.course().recent()),
-                    newerThan(SIZE_RETENTION, now, member.course().sizes()));
+                    newerThan(SIZE_RETENTION, now, member.course().sizes()),
+                    Optional.empty());
             restoredSeries.put(endpoint, new HistoryRows.Member(course, member.betweenSizes()));
         });
         events.addAll(stored.events());
@@ -289,7 +290,7 @@ public final class ClusterHistory {
             deletion = deletion.filter(then -> then.fall().before().isHalvedAt(count));
         });
         return before.flatMap(had -> now.filter(has -> had.isHalvedAt(has) && has.revision() > had.revision())
-                .map(has -> new KeyFall(had, has, wasRangeDelete(seen, had, has))));
+                .map(has -> KeyFall.of(had, has, wasRangeDelete(seen, had, has))));
     }
 
     /// etcd counts one deletion for each key that goes alone or with its lease, and one for a whole range. Without that

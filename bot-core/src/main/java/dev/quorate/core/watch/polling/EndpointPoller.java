@@ -164,7 +164,7 @@ public final class EndpointPoller {
                         ? new ChangeLogState.Span(span.cluster(), span.first(), span.first(), span.snapshots(), true)
                         : span)
                 .toList();
-        return schedule.with(new ChangeLogState(
+        return schedule.withChangeLog(new ChangeLogState(
                 log.isOn(), spans, log.interruptions(), log.faults(), log.deletions(), log.lastProven()));
     }
 
@@ -190,18 +190,19 @@ public final class EndpointPoller {
             ClusterState polled, List<OpenRun> runs, String signature, Map<Url, Vitals> vitals, boolean sampled)
             throws InterruptedException {
         var snapshots = cluster.etcd().listSnapshots();
-        var read = new ClusterState(polled.name(), polled.at(), polled.endpoints(), List.of(), snapshots)
-                .with(environment.schedules().apply(polled.name()))
-                .with(new Examination(Map.of(), vitals, runs));
+        var read = ClusterState.of(polled.name(), polled.at(), polled.endpoints(), List.of(), snapshots)
+                .withSchedule(environment.schedules().apply(polled.name()))
+                .withExam(Examination.NONE.withEndpoints(vitals).withRuns(runs));
         history.addObservation(read, sampled);
         history.noteLeaderAndAlarms(read);
         lastHistoryCheck = environment.clock().elapsed();
         if (sampled) {
             noteDeletion(read);
         }
-        var deletion = new Past(Map.of(), List.of(), history.lastDeletion());
-        var seen = withPast(read.with(revisions.lastSighting()).with(read.exam().after(deletion)));
-        var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
+        var deletion = Past.NONE.withDeletion(history.lastDeletion());
+        var seen = withPast(
+                read.withBefore(revisions.lastSighting()).withExam(read.exam().withPast(deletion)));
+        var findings = Findings.detectWithSnapshots(seen.withExam(seen.exam().withPast(history.past())));
         peerCertificates.update(seen, lastHistoryCheck);
         return toResult(seen, findings, signature, findDefragmenting(seen));
     }
@@ -214,7 +215,7 @@ public final class EndpointPoller {
             LOG.warn("I watch {} without its past: {}", seen.name(), e.getMessage());
             return lastPoll.map(PollResult::seen)
                     .filter(known -> known.lineage().continuity() instanceof Continuity.Broken)
-                    .map(known -> seen.with(known.before()).with(known.lineage()))
+                    .map(known -> seen.withBefore(known.before()).withLineage(known.lineage()))
                     .orElse(seen);
         }
     }
@@ -281,11 +282,7 @@ public final class EndpointPoller {
 
     private PollResult reuseFindings(ClusterState polled, PollResult before, SnapshotScheduleState schedule) {
         var known = before.seen();
-        var seen = new ClusterState(known.name(), polled.at(), polled.endpoints(), List.of(), known.snapshots())
-                .with(known.before())
-                .with(known.lineage())
-                .with(schedule)
-                .with(known.exam());
+        var seen = known.withAt(polled.at()).withEndpoints(polled.endpoints()).withSchedule(schedule);
         history.addObservation(seen, false);
         return toResult(seen, before.findings(), before.signs(), before.defragmenting());
     }
@@ -341,7 +338,8 @@ public final class EndpointPoller {
     private static Vitals keepNewClientResult(Vitals read, Vitals known) {
         return read.clientPort() instanceof Contact.Tls
                 ? read
-                : read.completedBy(new Vitals(read.credentials(), known.clientPort(), Optional.empty(), List.of()));
+                : read.completedBy(
+                        Vitals.NONE.withCredentials(read.credentials()).withClientPort(known.clientPort()));
     }
 
     private static String changeSignature(ClusterState seen, List<OpenRun> runs) {

@@ -66,7 +66,8 @@ record HistoryRows(
         rowsOfKind("recent", rows).forEach(row -> recent.put(row.get(1), parsePoints(row, 2)));
         var members = new HashMap<String, Member>();
         rowsOfKind("sizes", rows).forEach(row -> {
-            var course = new Past.Course(recent.getOrDefault(row.get(1), List.of()), parsePoints(row, 3));
+            var course =
+                    new Past.Course(recent.getOrDefault(row.get(1), List.of()), parsePoints(row, 3), Optional.empty());
             members.put(row.get(1), new Member(course, Duration.parse(row.get(2))));
         });
         return new HistoryRows(
@@ -111,7 +112,7 @@ record HistoryRows(
         return new Past.Deletion(
                 Instant.parse(row.get(1)),
                 new ClusterId(Long.parseUnsignedLong(row.get(2), 16)),
-                new KeyFall(parseKeyCount(row.get(3)), parseKeyCount(row.get(4)), Boolean.parseBoolean(row.get(5))));
+                KeyFall.of(parseKeyCount(row.get(3)), parseKeyCount(row.get(4)), Boolean.parseBoolean(row.get(5))));
     }
 
     private static String toField(KeyCount count) {

@@ -72,7 +72,7 @@ public final class HostChecker {
         // Checks that were put off together keep their places.
         due = due.plus(interval.multipliedBy(now.minus(due).dividedBy(interval) + 1));
         seen.ifPresent(read -> disks.add(read, interval.dividedBy(2)));
-        return seen.map(read -> read.with(read.exam().after(Past.NONE.withDisks(disks.readings()))));
+        return seen.map(read -> read.withExam(read.exam().withPast(Past.NONE.withDisks(disks.readings()))));
     }
 
     private Optional<ClusterState> observe() {

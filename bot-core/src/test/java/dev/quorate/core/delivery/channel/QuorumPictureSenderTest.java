@@ -120,7 +120,7 @@ final class QuorumPictureSenderTest {
     private static int readsWhenPutOff(int times) {
         var memory = new MemoryAuditRecord().toStore();
         var journal = new CountingJournal(memory.auditRecord());
-        var post = new VirtualDispatcher(new Store(journal, memory.outbox(), memory.inbox()));
+        var post = new VirtualDispatcher(Store.of(journal, memory.outbox(), memory.inbox()));
         var story = Story.of(post, 1);
         record(journal, story);
         var uploads = new int[1];

@@ -104,9 +104,10 @@ final class CaTrustTest {
     @Test
     void a_ca_that_is_newer_than_a_certificate_which_it_signs_has_kept_its_key() {
         var written = new HostTimes.File(Scene.AT.minus(Duration.ofDays(30)), 1);
-        var times = new HostTimes(Optional.empty(), Optional.empty(), Map.of(Ward.KUBEADM + "peer.crt", written));
-        var ward =
-                replaceEverywhere(running(), Role.PEER, Role.PEER_CA).examined(2, exam -> exam.with(times, List.of()));
+        var times = new HostTimes(
+                Optional.empty(), Optional.empty(), Map.of(Ward.KUBEADM + "peer.crt", written), List.of());
+        var ward = replaceEverywhere(running(), Role.PEER, Role.PEER_CA)
+                .examined(2, exam -> exam.withTimeline(times).withConnections(List.of()));
 
         assertThat(BlockingFindings.findRestartBlocker(Scene.address(2), ward.seen()))
                 .isEmpty();
@@ -120,10 +121,11 @@ final class CaTrustTest {
         var times = new HostTimes(
                 Optional.empty(),
                 Optional.empty(),
-                Map.of(Ward.KUBEADM + "peer_ca.crt", mended, Ward.KUBEADM + "peer.crt", mended));
+                Map.of(Ward.KUBEADM + "peer_ca.crt", mended, Ward.KUBEADM + "peer.crt", mended),
+                List.of());
         var ward = running()
                 .silent(2, Silence.TIMEOUT)
-                .examined(1, exam -> exam.with(times, List.of()))
+                .examined(1, exam -> exam.withTimeline(times).withConnections(List.of()))
                 .logs(
                         1,
                         1,

@@ -92,8 +92,8 @@ final class DiskFillingTest {
         var parts = Map.of(DataPart.DATABASE, MIB);
         ward.examined(
                 1,
-                exam -> exam.with(new HostExam.FileSystem(
-                        "/data", "/dev/vdb", 9000 * MIB, 900 * MIB, 0, 0, false, List.of(), 0, parts)));
+                exam -> exam.withDisks(List.of(new HostExam.FileSystem(
+                        "/data", "/dev/vdb", 9000 * MIB, 900 * MIB, 0, 0, false, List.of(), 0, parts))));
 
         assertThat(FindingText.report(List.of(only("disk-filling"))).text())
                 .doesNotContain("other files")
@@ -109,8 +109,8 @@ final class DiskFillingTest {
                 Map.of(DataPart.DATABASE, MIB, DataPart.WAL, 0L, DataPart.RAFT_SNAPSHOTS, 0L, DataPart.SET_ASIDE, 0L);
         ward.examined(
                 1,
-                exam -> exam.with(new HostExam.FileSystem(
-                        "/var", "/dev/vdb", 1000 * MIB, 150 * MIB, 0, 0, false, largest, 0, parts)));
+                exam -> exam.withDisks(List.of(new HostExam.FileSystem(
+                        "/var", "/dev/vdb", 1000 * MIB, 150 * MIB, 0, 0, false, largest, 0, parts))));
 
         assertThat(only("disk-filling").cures().getFirst().words().contains("truncate -s 0"))
                 .isEqualTo(isEmptied);
@@ -120,8 +120,8 @@ final class DiskFillingTest {
     void inodes_run_out_too() {
         ward.examined(
                 1,
-                exam -> exam.with(new HostExam.FileSystem(
-                        "/data", "/dev/vdb", 9000 * MIB, 8000 * MIB, 1000, 50, false, List.of())));
+                exam -> exam.withDisks(List.of(new HostExam.FileSystem(
+                        "/data", "/dev/vdb", 9000 * MIB, 8000 * MIB, 1000, 50, false, List.of(), 0, Map.of()))));
 
         assertThat(Ward.lines(only("disk-filling"))).singleElement().asString().contains("--inodes");
     }
@@ -173,13 +173,13 @@ final class DiskFillingTest {
                 aside * MIB);
         ward.examined(
                 1,
-                exam -> exam.with(new HostExam.FileSystem(
-                        "/data", "/dev/vdb", size * MIB, free * MIB, 0, 0, false, List.of(), 0, parts)));
+                exam -> exam.withDisks(List.of(new HostExam.FileSystem(
+                        "/data", "/dev/vdb", size * MIB, free * MIB, 0, 0, false, List.of(), 0, parts))));
     }
 
     private ClusterState seen() {
         var seen = ward.seen();
-        return seen.with(seen.exam().after(Past.NONE.withDisks(readings)));
+        return seen.withExam(seen.exam().withPast(Past.NONE.withDisks(readings)));
     }
 
     private List<Finding> findings() {

@@ -102,7 +102,7 @@ final class LoggedFaultCheckTest {
     void a_missing_working_directory_is_named_with_its_command_and_the_data_that_went_with_it() {
         var lookups =
                 new HostLookups(List.of(), Optional.of(true), List.of(), List.of(), Optional.of("/var/lib/etcd2"));
-        var host = BrokenHost.failingWith("status=200/CHDIR").examined(exam -> exam.with(lookups));
+        var host = BrokenHost.failingWith("status=200/CHDIR").examined(exam -> exam.withLookups(lookups));
         var intact = host.finding("cannot-run-program");
 
         assertThat(BrokenHost.commands(intact))
@@ -122,6 +122,7 @@ final class LoggedFaultCheckTest {
         return BrokenHost.failingWith(BrokenHost.fatal("discovery failed", error))
                 .ended("failed", "exit-code")
                 .examined(exam -> BrokenHost.withAddresses(exam, "10.0.1.2")
-                        .with(new HostLookups(paths, Optional.of(true), List.of())));
+                        .withLookups(
+                                new HostLookups(paths, Optional.of(true), List.of(), List.of(), Optional.empty())));
     }
 }

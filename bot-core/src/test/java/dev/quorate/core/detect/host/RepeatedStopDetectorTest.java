@@ -95,8 +95,9 @@ final class RepeatedStopDetectorTest {
                         Scene.AT.getEpochSecond() - lastStopAgo - 30L * (7 - at), at % 2 == 0, false, 1, 1, 1, 1))
                 .toList();
         var seen = new Ward().withoutSsh().seen();
-        return seen.with(seen.exam()
-                .after(new Past(Map.of(Scene.address(2), new Past.Course(points, List.of())), List.of())));
+        return seen.withExam(seen.exam()
+                .withPast(Past.NONE.withMembers(
+                        Map.of(Scene.address(2), new Past.Course(points, List.of(), Optional.empty())))));
     }
 
     private static Ward podWithBackOff(String wait, String lastWords) {
@@ -109,8 +110,8 @@ final class RepeatedStopDetectorTest {
                         "CrashLoopBackOff: back-off " + wait + " restarting failed container=etcd pod=etcd-node2"),
                 line(20, Source.ETCD, READY));
         var process = new HostExam.EtcdProcess(
-                1001, HostExam.EtcdProcess.State.RUNNING, Scene.AT.minusSeconds(22), 1, 1, 1024, Optional.empty());
-        var ward = new Ward().examined(2, _ -> new HostExam(log).with(process));
+                1001, HostExam.EtcdProcess.State.RUNNING, Scene.AT.minusSeconds(22), 1, 1, 1024, Optional.empty(), 0);
+        var ward = new Ward().examined(2, _ -> HostExam.ofLog(log).withProcess(Optional.of(process)));
         ward.scene.host(2, host -> host.unit = Container.KUBELET);
         return ward;
     }
@@ -129,13 +130,13 @@ final class RepeatedStopDetectorTest {
 
     private static Ward withLifecycle(int restarts, List<LogLine> lines, Map<String, HostTimes.File> files) {
         var times = new HostTimes(Optional.empty(), Optional.empty(), files, lines);
-        var ward = new Ward().examined(2, exam -> exam.with(times, List.of()));
+        var ward = new Ward().examined(2, exam -> exam.withTimeline(times).withConnections(List.of()));
         ward.scene.host(2, host -> host.restarts = restarts);
         return ward;
     }
 
     private static LogLine line(int secondsAgo, Source source, String text) {
-        return new LogLine(Scene.AT.minusSeconds(secondsAgo), source, text);
+        return LogLine.parse(Scene.AT.minusSeconds(secondsAgo), source, text);
     }
 
     private static List<Finding> detect(Ward ward) {

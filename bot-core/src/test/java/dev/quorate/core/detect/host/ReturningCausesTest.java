@@ -93,7 +93,10 @@ final class ReturningCausesTest {
 
     @Test
     void a_disk_a_name_and_a_file_can_be_late_too() {
-        mounts.add(new BootFacts.Mount("/data", BOOTED.plusSeconds(20), true));
+        mounts.add(new BootFacts.Mount(
+                "/data",
+                BOOTED.plusSeconds(20),
+                MountAtBoot.of(true ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY)));
         failsAt(
                 Duration.ofSeconds(4),
                 BrokenHost.fatal(
@@ -135,13 +138,26 @@ final class ReturningCausesTest {
 
     @Test
     void a_disk_that_was_mounted_by_hand_is_told_from_one_that_something_mounts_at_boot() {
-        mounts.add(new BootFacts.Mount("/data", BOOTED.plusSeconds(40), false));
+        mounts.add(new BootFacts.Mount(
+                "/data",
+                BOOTED.plusSeconds(40),
+                MountAtBoot.of(false ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY)));
         assertThat(findings()).isEmpty();
-        mounts.set(0, new BootFacts.Mount("/data", BOOTED.plusSeconds(4000), true));
+        mounts.set(
+                0,
+                new BootFacts.Mount(
+                        "/data",
+                        BOOTED.plusSeconds(4000),
+                        MountAtBoot.of(true ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY)));
         assertThat(findings()).isEmpty();
         assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.SEPARATE_DISK)).isFalse();
 
-        mounts.set(0, new BootFacts.Mount("/data", BOOTED.plusSeconds(4000), false));
+        mounts.set(
+                0,
+                new BootFacts.Mount(
+                        "/data",
+                        BOOTED.plusSeconds(4000),
+                        MountAtBoot.of(false ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY)));
         assertThat(only("disk-mounted-by-hand").cures().getFirst().words()).contains("/etc/fstab");
         assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START))
                 .isTrue();
@@ -149,10 +165,18 @@ final class ReturningCausesTest {
 
     @Test
     void a_mount_that_a_script_may_have_made_gets_no_yes_and_is_told_unless_it_came_with_the_boot() {
-        mounts.add(new BootFacts.Mount("/data", BOOTED.plusSeconds(40), false));
+        mounts.add(new BootFacts.Mount(
+                "/data",
+                BOOTED.plusSeconds(40),
+                MountAtBoot.of(false ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY)));
         assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.SEPARATE_DISK)).isTrue();
 
-        mounts.set(0, new BootFacts.Mount("/data", BOOTED.plusSeconds(200), false));
+        mounts.set(
+                0,
+                new BootFacts.Mount(
+                        "/data",
+                        BOOTED.plusSeconds(200),
+                        MountAtBoot.of(false ? MountAtBoot.Outcome.MOUNTED : MountAtBoot.Outcome.NO_ENTRY)));
         assertThat(only("boot-mount-unknown").summary()).contains("I cannot tell", "no line in /etc/fstab");
         assertThat(RebootGate.judge(HOST, seen()).has(RebootCode.WOULD_NOT_START))
                 .isFalse();
@@ -201,7 +225,7 @@ final class ReturningCausesTest {
 
     @Test
     void the_kill_of_another_etcd_on_the_host_is_not_this_members() {
-        failures.add(new LogLine(
+        failures.add(LogLine.parse(
                 Scene.AT.minusSeconds(60), Source.KERNEL, "Out of memory: Killed process 77 (etcd) total-vm:1kB"));
 
         assertThat(findings()).isEmpty();
@@ -222,9 +246,10 @@ final class ReturningCausesTest {
     void a_database_that_was_full_will_fill_again_without_compaction() {
         ward.everywhere(Metric.QUOTA, 2L << 30).database(1L << 28, 1L << 28);
         var full = new Past.Point(Scene.AT.minusSeconds(600).getEpochSecond(), true, true, 1, 1, 2L << 30, 2L << 30);
-        var past = new Past(Map.of(Scene.address(1), new Past.Course(List.of(full), List.of())), List.of());
-        Supplier<List<Finding>> detect =
-                () -> new RecurringLimitDetector().in(seen().with(seen().exam().after(past)));
+        var past = Past.NONE.withMembers(
+                Map.of(Scene.address(1), new Past.Course(List.of(full), List.of(), Optional.empty())));
+        Supplier<List<Finding>> detect = () ->
+                new RecurringLimitDetector().in(seen().withExam(seen().exam().withPast(past)));
 
         assertThat(FindingText.report(detect.get()).text())
                 .contains("reached its quota", "AUTO_COMPACTION_RETENTION=1h");
@@ -234,7 +259,7 @@ final class ReturningCausesTest {
 
     private void failsAt(Duration afterBoot, String... lines) {
         failures.clear();
-        Stream.of(lines).forEach(line -> failures.add(new LogLine(BOOTED.plus(afterBoot), line)));
+        Stream.of(lines).forEach(line -> failures.add(LogLine.ofEtcd(BOOTED.plus(afterBoot), line)));
     }
 
     private HostExam examine(HostExam exam) {
@@ -242,12 +267,15 @@ final class ReturningCausesTest {
         var files = Map.of(unit.fragmentPath(), new HostTimes.File(unitChanged, 100));
         var started = BOOTED.plus(Duration.ofHours(1));
         return BrokenHost.withAddresses(exam, "10.0.1.2")
-                .with(new HostTimes(Optional.of(BOOTED), Optional.empty(), files), List.of())
-                .with(new HostExam.FileSystem("/data", "/dev/sdb1", 9L << 30, 8L << 30, 0, 0, false, List.of()))
-                .with(new HostExam.Memory(4L << 30, 2L << 30, new TreeMap<>(Map.of("MemoryMax", 256L << 20))))
-                .with(new HostExam.EtcdProcess(
-                        1001, HostExam.EtcdProcess.State.RUNNING, started, 1 << 26, 40, 1024, Optional.empty()))
-                .with(new BootFacts(failures, mounts, false));
+                .withTimeline(new HostTimes(Optional.of(BOOTED), Optional.empty(), files, List.of()))
+                .withConnections(List.of())
+                .withDisks(List.of(new HostExam.FileSystem(
+                        "/data", "/dev/sdb1", 9L << 30, 8L << 30, 0, 0, false, List.of(), 0, Map.of())))
+                .withMemory(Optional.of(
+                        new HostExam.Memory(4L << 30, 2L << 30, new TreeMap<>(Map.of("MemoryMax", 256L << 20)))))
+                .withProcess(Optional.of(new HostExam.EtcdProcess(
+                        1001, HostExam.EtcdProcess.State.RUNNING, started, 1 << 26, 40, 1024, Optional.empty(), 0)))
+                .withBoot(new BootFacts(failures, mounts, false));
     }
 
     private ClusterState seen() {

@@ -120,7 +120,7 @@ final class LoadCausesTest {
     void members_that_wait_for_their_disks_are_not_just_down() {
         var ward = new Ward().withoutSsh().atFirstSight();
         for (var number = 1; number <= 3; number++) {
-            ward.scene.reading(number, new EndpointView.NotCurrent("it has no leader"));
+            ward.scene.reading(number, EndpointView.NotCurrent.of("it has no leader"));
         }
         var findings = Findings.detect(ward.seen());
 

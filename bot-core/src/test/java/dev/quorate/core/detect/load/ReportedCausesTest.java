@@ -8,8 +8,6 @@ import static dev.quorate.core.detect.BrokenHost.fatal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
@@ -32,8 +30,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,9 +86,8 @@ final class ReportedCausesTest {
         var series = new HashMap<Metrics.Series, Double>();
         values.forEach((metric, value) ->
                 series.put(new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), value));
-        var vitals = new Vitals(
-                Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of(new Metrics(Scene.AT, series)));
-        var sampled = seen.with(
+        var vitals = Vitals.NONE.withSamples(List.of(new Metrics(Scene.AT, series)));
+        var sampled = seen.withExam(
                 seen.exam().withEndpoints(Map.of(seen.endpoints().getFirst().endpoint(), vitals)));
         return new StartTimeoutCause()
                 .detect(ObservedHost.at(Scene.address(2), sampled).orElseThrow())
@@ -101,11 +96,7 @@ final class ReportedCausesTest {
 
     @Test
     void a_member_that_serves_while_systemd_still_waits_is_warned_of() {
-        var scene = Scene.of(3)
-                .host(
-                        2,
-                        host -> host.symptoms =
-                                new Symptoms(List.of(), new TreeSet<>(), "", 90, new TreeSet<>(), List.of()));
+        var scene = Scene.of(3).host(2, host -> host.symptoms = Symptoms.NONE.withStartSeconds(90));
         assertThat(found(scene, Map.of(2, READY))).isEmpty();
 
         scene.host(2, host -> host.subState = "start");
@@ -188,15 +179,8 @@ final class ReportedCausesTest {
                 .where(SceneHost::wiped);
         var _ = host.finding("data-wiped");
 
-        host.examined(exam -> new HostExam(
-                exam.log(),
-                Map.of(),
-                List.of(),
-                List.of(new HostExam.SizedFile("/srv/old/member/wal", 4096)),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of()));
+        host.examined(exam ->
+                HostExam.ofLog(exam.log()).withFiles(List.of(new HostExam.SizedFile("/srv/old/member/wal", 4096))));
 
         assertThat(host.finding("data-dir-changed").cures().get(1).words()).contains("set `ETCD_DATA_DIR=/srv/old` in");
         assertThat(host.advice()).endsWith("start member 10.0.1.2").noneMatch(line -> line.startsWith("replace"));
@@ -322,9 +306,9 @@ final class ReportedCausesTest {
 
     private static List<Finding> found(Scene scene, Map<Integer, String> logs) {
         var exams = new HashMap<Address, HostExam>();
-        logs.forEach((number, line) ->
-                exams.put(Scene.address(number), new HostExam(List.of(new LogLine(Scene.AT.minusSeconds(20), line)))));
-        return Findings.detect(scene.state().with(new Examination(exams, Map.of()))).stream()
+        logs.forEach((number, line) -> exams.put(
+                Scene.address(number), HostExam.ofLog(List.of(LogLine.ofEtcd(Scene.AT.minusSeconds(20), line)))));
+        return Findings.detect(scene.state().withExam(Examination.NONE.withHosts(exams))).stream()
                 .filter(Finding::matters)
                 .toList();
     }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +58,10 @@ final class BetweenMembersTest {
     void an_old_ca_in_a_file_that_changed_counts_once_the_log_shows_the_rejection() {
         var ward = Ward.secured().silent(2, EndpointView.Silence.TIMEOUT).process(1, 9, Optional.empty());
         var files = Map.of(Ward.KUBEADM + "peer_ca.crt", new HostTimes.File(Scene.AT.minusSeconds(600), 1));
-        ward.examined(1, exam -> exam.with(new HostTimes(Optional.empty(), Optional.empty(), files), List.of()));
+        ward.examined(
+                1,
+                exam -> exam.withTimeline(new HostTimes(Optional.empty(), Optional.empty(), files, List.of()))
+                        .withConnections(List.of()));
         var line = "rejected connection from \"%s:4711\" (error \"tls: failed to verify client's certificate: x509:"
                 + " certificate signed by unknown authority\", ServerName \"\")";
         ward.logs(1, 1, line.formatted("10.0.1.77"));
@@ -167,11 +169,7 @@ final class BetweenMembersTest {
     void a_member_beside_its_disk_and_a_full_database_are_found_without_a_quorum() {
         var ward = new Ward().database(1900 << 20, 1900 << 20).everywhere(Metric.QUOTA, 2L << 30);
         var mount = new Symptoms.AbsentMount("/dev/sdb1", "/var/lib/etcd2", "", true);
-        withoutQuorum(ward.scene)
-                .host(
-                        1,
-                        host -> host.symptoms =
-                                new Symptoms(List.of(mount), new TreeSet<>(), "", 0, new TreeSet<>(), List.of()));
+        withoutQuorum(ward.scene).host(1, host -> host.symptoms = Symptoms.NONE.withAbsentMounts(List.of(mount)));
 
         assertThat(ward.found()).contains("disk-not-mounted 10.0.1.1", "quota-near cluster");
         assertThat(ward.findings()).flatMap(Finding::commands).doesNotContain("free space");
@@ -198,7 +196,8 @@ final class BetweenMembersTest {
     void a_gateway_that_is_on_only_in_the_settings_needs_the_restart() {
         var seen = Scene.of(3)
                 .state()
-                .with(new Examination(Map.of(), Map.of(Scene.client(1), Vitals.NONE.withGateway(Optional.of(false)))));
+                .withExam(Examination.NONE.withEndpoints(
+                        Map.of(Scene.client(1), Vitals.NONE.withGateway(Optional.of(false)))));
 
         assertThat(new JsonGatewayDetector().in(seen))
                 .flatMap(Finding::cures)
@@ -215,8 +214,8 @@ final class BetweenMembersTest {
 
     private static Ward sending(PeerConnection... connections) {
         var ward = new Ward().withoutMetrics(3).atFirstSight();
-        ward.scene.reading(3, new EndpointView.NotCurrent("it is behind"));
-        return ward.examined(1, exam -> exam.with(HostTimes.UNKNOWN, List.of(connections)));
+        ward.scene.reading(3, EndpointView.NotCurrent.of("it is behind"));
+        return ward.examined(1, exam -> exam.withTimeline(HostTimes.UNKNOWN).withConnections(List.of(connections)));
     }
 
     /// All files have both CAs, and only the second member has been restarted, with a certificate of the new one.

@@ -95,7 +95,7 @@ final class ClientUrlDetectorTest {
         var seen = Scene.of(1)
                 .member(
                         1,
-                        new Member(
+                        Member.of(
                                 Scene.id(1),
                                 "node1",
                                 List.of(peer),
@@ -144,16 +144,11 @@ final class ClientUrlDetectorTest {
             ward.scene.member(number, member(number, urls));
             ward.examined(
                     number,
-                    _ -> new HostExam(
-                                    List.of(),
-                                    Map.of(),
-                                    List.of(),
-                                    List.of(),
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    List.of("10.0.1." + number, "192.168.0." + number),
-                                    List.of(new HostExam.Listener(2379, 1001, "etcd")))
-                            .with(new HostLookups(List.of(), Optional.empty(), List.of("gone.test"))));
+                    _ -> HostExam.ofLog(List.of())
+                            .withAddresses(List.of("10.0.1." + number, "192.168.0." + number))
+                            .withListeners(List.of(new HostExam.Listener(2379, 1001, "etcd")))
+                            .withLookups(new HostLookups(
+                                    List.of(), Optional.empty(), List.of("gone.test"), List.of(), Optional.empty())));
         }
     }
 
@@ -161,6 +156,6 @@ final class ClientUrlDetectorTest {
         var parsed = Stream.of(urls.replace("N", Integer.toString(number)).split(" ", -1))
                 .flatMap(url -> Url.parse(url).stream())
                 .toList();
-        return new Member(Scene.id(number), "node" + number, List.of(Scene.peer(number)), parsed, false);
+        return Member.of(Scene.id(number), "node" + number, List.of(Scene.peer(number)), parsed, false);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class MemberListDetectorTest {
     private static final List<Member> THREE = Scene.of(3).clear().members();
     private static final Member FORMER =
-            new Member(new MemberId(0xdeadL), "node2", List.of(Scene.peer(2)), List.of(Scene.client(2)), false);
+            Member.of(new MemberId(0xdeadL), "node2", List.of(Scene.peer(2)), List.of(Scene.client(2)), false);
     private static final List<Member> WITH_FORMER =
             Stream.concat(THREE.stream(), Stream.of(FORMER)).toList();
 
@@ -89,7 +89,7 @@ final class MemberListDetectorTest {
 
     @Test
     void the_one_member_with_another_list_is_stopped_and_replaced_whatever_differs() {
-        var moved = new Member(Scene.id(2), "node2", List.of(Scene.peer(7)), List.of(Scene.client(2)), false);
+        var moved = Member.of(Scene.id(2), "node2", List.of(Scene.peer(7)), List.of(Scene.client(2)), false);
         var lists = List.of(
                 WITH_FORMER,
                 List.of(THREE.getFirst(), THREE.getLast()),
@@ -147,7 +147,7 @@ final class MemberListDetectorTest {
         var same = new DataHash.Hashed(41, 0, 7);
         var seen = upgraded()
                 .state()
-                .with(Map.<MemberId, DataHash>of(
+                .withHashes(Map.<MemberId, DataHash>of(
                         Scene.id(1), same, Scene.id(2), same, Scene.id(3), new DataHash.Hashed(41, 0, 8)));
 
         assertThat(Availability.of(seen)).isInstanceOf(Availability.Split.class);

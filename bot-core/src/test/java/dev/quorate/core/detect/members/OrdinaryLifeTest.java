@@ -119,7 +119,7 @@ final class OrdinaryLifeTest {
                         "a member advertises loopback and a load balancer",
                         ward -> ward.scene.member(
                                 2,
-                                new Member(
+                                Member.of(
                                         Scene.id(2),
                                         "node2",
                                         List.of(Scene.peer(2)),
@@ -188,9 +188,8 @@ final class OrdinaryLifeTest {
                         "the kernel retransmits after an outage",
                         ward -> ward.examined(
                                 1,
-                                exam -> exam.with(
-                                        HostTimes.UNKNOWN,
-                                        List.of(
+                                exam -> exam.withTimeline(HostTimes.UNKNOWN)
+                                        .withConnections(List.of(
                                                 new PeerConnection(
                                                         "10.0.1.3", 1500, 45, 64_512, 5, Duration.ofSeconds(9)),
                                                 new PeerConnection("10.0.1.3", 1500, 0, 0, 0, Duration.ZERO)))),
@@ -292,9 +291,9 @@ final class OrdinaryLifeTest {
                         ward -> ward.everywhere(Metric.KEYS, 30)
                                 .everywhere(Metric.REVISION, 41)
                                 .scene
-                                .snapshot(new Snapshot(Scene.AT, "/before.db", 1, "ab".repeat(32), 30)
-                                        .with(Provenance.by(Provenance.Maker.SCHEDULE)
-                                                .with(new Proof(
+                                .snapshot(Snapshot.of(Scene.AT, "/before.db", 1, "ab".repeat(32), 30)
+                                        .withProvenance(Provenance.by(Provenance.Maker.SCHEDULE)
+                                                .provenBy(new Proof(
                                                         Proof.Kind.READ,
                                                         Scene.AT,
                                                         "",
@@ -327,18 +326,19 @@ final class OrdinaryLifeTest {
                 "Try again.");
         return Map.of(
                 KubernetesAccessDetector.class,
-                new Ward().seen().with(throttled),
+                new Ward().seen().replaceHost(throttled),
                 SshRouteDetector.class,
                 restarting,
                 BotLoginDetector.class,
                 restarting,
                 SlowBotDetector.class,
-                large.with(large.exam().slowedBy(Duration.ofSeconds(20))),
+                large.withExam(large.exam().withLostLately(Duration.ofSeconds(20))),
                 DataLossDetector.class,
-                restarting.with(Optional.of(new Sighting(Scene.CLUSTER, 41, 51, Scene.AT.minusSeconds(10)))),
+                restarting.withBefore(Optional.of(new Sighting(Scene.CLUSTER, 41, 51, Scene.AT.minusSeconds(10)))),
                 QuotaForecastDetector.class,
-                large.with(large.exam()
-                        .after(new Past(Map.of(Scene.address(1), new Past.Course(oneImport, oneImport)), List.of()))));
+                large.withExam(large.exam()
+                        .withPast(Past.NONE.withMembers(
+                                Map.of(Scene.address(1), new Past.Course(oneImport, oneImport, Optional.empty()))))));
     }
 
     @ParameterizedTest

@@ -30,6 +30,7 @@ import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.Ward;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -43,10 +44,11 @@ final class RebootGateTest {
     private static final StartTrial PASSED = new StartTrial(List.of(), List.of());
 
     private static final HostExam.FileSystem ROOT =
-            new HostExam.FileSystem("/", "/dev/sda1", 1L << 34, 1L << 33, 0, 0, false, List.of());
+            new HostExam.FileSystem("/", "/dev/sda1", 1L << 34, 1L << 33, 0, 0, false, List.of(), 0, Map.of());
 
     private static Ward ward() {
-        return new Ward().examined(2, exam -> exam.with(PASSED).with(ROOT));
+        return new Ward()
+                .examined(2, exam -> exam.withNextStart(Optional.of(PASSED)).withDisks(List.of(ROOT)));
     }
 
     private static Ward wardWith(Consumer<SceneHost> change) {
@@ -93,7 +95,7 @@ final class RebootGateTest {
     void two_members_on_one_address_go_down_together() {
         var ward = ward();
         var peer = new Url("http", "10.0.1.2", 12380);
-        ward.scene.member(3, new Member(Scene.id(3), "node3", List.of(peer), List.of(Scene.client(3)), false));
+        ward.scene.member(3, Member.of(Scene.id(3), "node3", List.of(peer), List.of(Scene.client(3)), false));
         assertThat(objections(ward)).startsWith(SHARED_HOST);
     }
 
@@ -144,22 +146,9 @@ final class RebootGateTest {
         for (var enabled : List.of(true, false)) {
             var patroni = new DependentUnits.Unit(
                     "patroni.service", DependentUnits.Kind.DAEMON, DependentUnits.State.RUNNING, enabled, false, true);
-            var facts = new HostView.Facts(
-                    old.machineId(),
-                    old.bootId(),
-                    old.hostName(),
-                    old.skew(),
-                    old.owner(),
-                    old.data(),
-                    old.freeBytes(),
-                    old.memberBytes(),
-                    old.etcdVersion(),
-                    old.tools(),
-                    old.symptoms(),
-                    old.toolVersions(),
-                    new DependentUnits(List.of(patroni), true));
+            var facts = old.withDependents(new DependentUnits(List.of(patroni), true));
             var verdict = RebootGate.judge(
-                    view.address(), seen.with(new HostView.Reached(view.address(), view.evidence(), facts)));
+                    view.address(), seen.replaceHost(new HostView.Reached(view.address(), view.evidence(), facts)));
             assertThat(verdict.isYes()).isEqualTo(enabled);
             assertThat(verdict.has(NOT_ENABLED)).isEqualTo(!enabled);
         }
@@ -176,10 +165,16 @@ final class RebootGateTest {
     void a_key_that_does_not_match_is_an_objection_and_one_that_was_not_tried_is_a_missing_fact() {
         var lack = new StartTrial.Lack(StartTrial.Kind.FILE, "the key belongs to another certificate", "Put it back.");
         assertThat(objections(new Ward()
-                        .examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(lack), List.of())))))
+                        .examined(
+                                2,
+                                exam -> exam.withDisks(List.of(ROOT))
+                                        .withNextStart(Optional.of(new StartTrial(List.of(lack), List.of()))))))
                 .containsExactly(WOULD_NOT_START);
         assertThat(objections(new Ward()
-                        .examined(2, exam -> exam.with(ROOT).with(new StartTrial(List.of(), List.of("Too slow."))))))
+                        .examined(
+                                2,
+                                exam -> exam.withDisks(List.of(ROOT))
+                                        .withNextStart(Optional.of(new StartTrial(List.of(), List.of("Too slow.")))))))
                 .containsExactly(START_UNCHECKED);
         assertThat(objections(new Ward())).containsExactly(START_UNCHECKED);
     }
@@ -187,7 +182,8 @@ final class RebootGateTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void an_expired_certificate_of_any_member_counts_and_one_that_expires_soon_does_not(int number) {
-        var ward = Ward.secured().examined(2, exam -> exam.with(PASSED).with(ROOT));
+        var ward = Ward.secured()
+                .examined(2, exam -> exam.withNextStart(Optional.of(PASSED)).withDisks(List.of(ROOT)));
         assertThat(objections(ward.file(number, HostExam.Role.PEER, "expiring")))
                 .isEmpty();
         assertThat(objections(ward.file(number, HostExam.Role.PEER, "expired"))).containsExactly(WOULD_NOT_START);
@@ -203,14 +199,15 @@ final class RebootGateTest {
         assertThat(objections(onDisk("/var/lib/etcd2", "tmpfs"))).containsExactly(DATA_IN_MEMORY);
         assertThat(objections(onDisk("/var/lib/etcd2", "tmpfs[/etcd]"))).containsExactly(DATA_IN_MEMORY);
         assertThat(objections(onDisk("/var/lib/etcd2", "/dev/sdb1"))).containsExactly(SEPARATE_DISK);
-        assertThat(objections(new Ward().examined(2, exam -> exam.with(PASSED))))
+        assertThat(objections(new Ward().examined(2, exam -> exam.withNextStart(Optional.of(PASSED)))))
                 .containsExactly(START_UNCHECKED);
         assertThat(judge(onDisk("/", "/dev/sda1")).has(SEPARATE_DISK)).isFalse();
     }
 
     private static Ward onDisk(String mountPoint, String device) {
-        var disk = new HostExam.FileSystem(mountPoint, device, 1L << 34, 1L << 33, 0, 0, false, List.of());
-        return new Ward().examined(2, exam -> exam.with(PASSED).with(disk));
+        var disk = new HostExam.FileSystem(mountPoint, device, 1L << 34, 1L << 33, 0, 0, false, List.of(), 0, Map.of());
+        return new Ward()
+                .examined(2, exam -> exam.withNextStart(Optional.of(PASSED)).withDisks(List.of(disk)));
     }
 
     @Test

@@ -118,16 +118,11 @@ final class RestartRiskDetectorTest {
     private static String listening(String urls, int port, String program) {
         var seen = ward(host -> host.environment.put("ETCD_LISTEN_PEER_URLS", urls))
                 .seen();
-        var exam = new HostExam(
-                List.of(),
-                Map.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of("10.0.1.2"),
-                List.of(new HostExam.Listener(2379, 7, "etcd"), new HostExam.Listener(port, 7, program)));
-        return obstacle(seen.with(new Examination(Map.of(HOST, exam), Map.of())));
+        var exam = HostExam.ofLog(List.of())
+                .withAddresses(List.of("10.0.1.2"))
+                .withListeners(
+                        List.of(new HostExam.Listener(2379, 7, "etcd"), new HostExam.Listener(port, 7, program)));
+        return obstacle(seen.withExam(Examination.NONE.withHosts(Map.of(HOST, exam))));
     }
 
     @Test

@@ -42,7 +42,7 @@ class StartGateTest {
 
     /// etcd runs without a quorum, on a log that it has just bootstrapped.
     private static void runsEmpty(SceneHost host) {
-        host.database = Optional.of(new DatabaseEnd(1, 3));
+        host.database = Optional.of(DatabaseEnd.of(1, 3));
     }
 
     private static void restartsWithoutData(SceneHost host) {
@@ -81,7 +81,7 @@ class StartGateTest {
 
     private static Scene withSmallQuota() {
         return besideQuorum().host(1, host -> {
-            host.database = host.database.map(stored -> stored.withSize(20 << 20));
+            host.database = host.database.map(stored -> stored.withBytes(20 << 20));
             host.environment.put("ETCD_QUOTA_BACKEND_BYTES", "10000000");
         });
     }
@@ -103,7 +103,8 @@ class StartGateTest {
 
     @Test
     void only_a_full_member_that_runs_is_a_reason_to_warn_of_nospace() {
-        Consumer<SceneHost> full = host -> host.database = Optional.of(new DatabaseEnd(41, 51).withSize(2L << 30));
+        Consumer<SceneHost> full =
+                host -> host.database = Optional.of(DatabaseEnd.of(41, 51).withBytes(2L << 30));
         var running = withoutQuorum(full, stoppedAt(41)).state();
         var stopped = withoutQuorum(stoppedAt(41).andThen(full), _ -> {}).state();
         var start = StartRequest.toRejoin(Scene.address(1), running);
@@ -131,8 +132,8 @@ class StartGateTest {
                 .host(
                         3,
                         stoppedAt(91)
-                                .andThen(host ->
-                                        host.database = host.database.map(stored -> stored.withMembers(voters))))
+                                .andThen(host -> host.database =
+                                        host.database.map(stored -> stored.withMembersAndLearners(voters))))
                 .state();
 
         assertThat(StartGate.judge(StartRequest.toRejoin(Scene.address(1), Scene.CLUSTER, 5), seen))
@@ -163,7 +164,7 @@ class StartGateTest {
     @Test
     void a_stale_member_starts_while_no_voter_has_lost_data() {
         assertThat(verdict(withoutQuorum(stoppedAt(91), stoppedAt(91)))).isEqualTo(new StartVerdict.Safe());
-        assertThat(verdict(withoutQuorum(host -> host.database = Optional.of(new DatabaseEnd(91, 101)), stoppedAt(91))))
+        assertThat(verdict(withoutQuorum(host -> host.database = Optional.of(DatabaseEnd.of(91, 101)), stoppedAt(91))))
                 .isEqualTo(new StartVerdict.Safe());
         assertThat(verdict(besideQuorum())).isEqualTo(new StartVerdict.Safe());
     }
@@ -189,7 +190,7 @@ class StartGateTest {
                 .contains("`grep -ns -e ETCD_QUOTA_BACKEND_BYTES /", " /etc/default/etcd` shows where");
 
         var unset =
-                besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withSize(2L << 30)));
+                besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withBytes(2L << 30)));
         assertThat(refusal(unset))
                 .contains(
                         "the database has filled its quota of 2.0 GiB",
@@ -212,7 +213,7 @@ class StartGateTest {
     @Test
     void without_a_quorum_the_furthest_copy_tells_whether_the_alarm_is_still_raised() {
         Consumer<SceneHost> isFull = host -> host.database = host.database.map(
-                stored -> stored.withSize(3L << 30).alarmed(List.of(new Alarm(Scene.id(1), Alarm.Kind.NOSPACE))));
+                stored -> stored.withBytes(3L << 30).withAlarms(List.of(new Alarm(Scene.id(1), Alarm.Kind.NOSPACE))));
 
         assertThat(refusal(withoutQuorum(stoppedAt(91), stoppedAt(91)).host(1, isFull)))
                 .contains("would stop all writes");
@@ -272,14 +273,14 @@ class StartGateTest {
                 withoutQuorum(stoppedAt(91), StartGateTest::isOff).silent(3, EndpointView.Silence.TIMEOUT, "no answer");
         assertThat(refusal(hidden)).contains("first. Ask `start member 10.0.1.2`");
         assertThat(verdict(hidden.host(2, stoppedAt(41)))).isEqualTo(new StartVerdict.Safe());
-        assertThat(verdict(hidden.state().with(Optional.of(new Sighting(Scene.CLUSTER, 91, 101, Scene.AT)))))
+        assertThat(verdict(hidden.state().withBefore(Optional.of(new Sighting(Scene.CLUSTER, 91, 101, Scene.AT)))))
                 .isInstanceOf(StartVerdict.Unsafe.class);
     }
 
     @Test
     void a_quota_that_a_script_may_set_is_taken_from_the_other_members() {
         var large =
-                besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
+                besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withBytes(3L << 30)));
         assertThat(refusal(large)).contains("the quota in its settings is only 2.0 GiB");
         large.host(1, host -> host.arguments = List.of("/opt/run-etcd"));
         assertThat(refusal(large))
@@ -296,7 +297,7 @@ class StartGateTest {
         var scene = besideQuorum();
         List.of(1, 2, 3).forEach(number -> scene.host(number, host -> host.arguments = List.of("/opt/run-etcd")));
         assertThat(verdict(scene)).isEqualTo(new StartVerdict.Safe());
-        scene.host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
+        scene.host(1, host -> host.database = host.database.map(stored -> stored.withBytes(3L << 30)));
         assertThat(refusal(scene)).contains("etcd's default is only 2.0 GiB");
         assertThat(refusal(scene.host(1, quota("8G")))).contains("set `ETCD_QUOTA_BACKEND_BYTES=6442450944`");
         assertThat(verdict(scene.host(1, quota("8000000000")))).isEqualTo(new StartVerdict.Safe());
@@ -331,28 +332,28 @@ class StartGateTest {
                         Scene.id(number), false, Scene.peer(number).toString()))
                 .toList();
         return scene.silent(1).host(1, stoppedAt(41)).host(1, host -> {
-            host.database = host.database.map(stored -> stored.withMembers(members));
+            host.database = host.database.map(stored -> stored.withMembersAndLearners(members));
             host.times = Optional.of(new DataTimes(Scene.AT.minusSeconds(60), Optional.of(Scene.AT)));
         });
     }
 
     private static ClusterState seenAt(long revision, long index, Scene scene) {
-        return scene.state().with(Optional.of(new Sighting(Scene.CLUSTER, revision, index, Scene.AT)));
+        return scene.state().withBefore(Optional.of(new Sighting(Scene.CLUSTER, revision, index, Scene.AT)));
     }
 
     @Test
     void the_copy_of_the_only_member_starts_only_with_every_write_that_is_known() {
         var lone = withCopy(Scene.of(1), 1);
-        var newerSnapshot = new Snapshot(Scene.AT, "/snapshots/a.db", 1, "0a".repeat(32), 42);
-        var newerBeside = new AsideCopy(Scene.address(1), "/var/lib/etcd2/member.old", 42);
+        var newerSnapshot = Snapshot.of(Scene.AT, "/snapshots/a.db", 1, "0a".repeat(32), 42);
+        var newerBeside = AsideCopy.of(Scene.address(1), "/var/lib/etcd2/member.old", 42);
 
         assertThat(verdict(seenAt(41, 51, lone))).isEqualTo(new StartVerdict.Safe());
         assertThat(List.of(
                         lone.state(),
-                        lone.state().with(Optional.of(new Sighting(new ClusterId(7), 2, 2, Scene.AT))),
+                        lone.state().withBefore(Optional.of(new Sighting(new ClusterId(7), 2, 2, Scene.AT))),
                         seenAt(42, 51, lone),
                         seenAt(41, 52, lone),
-                        seenAt(41, 51, lone).beside(List.of(newerBeside)),
+                        seenAt(41, 51, lone).withAside(List.of(newerBeside)),
                         seenAt(41, 51, withCopy(Scene.of(1), 1).snapshot(newerSnapshot))))
                 .allSatisfy(StartGateTest::assertIsRefusedAsCopy);
     }

@@ -136,7 +136,7 @@ final class RecentWarningsTest {
     void the_counters_stand_in_for_a_log_that_etcd_does_not_write_to() {
         var ward = new Ward()
                 .has(1, Metric.SLOW_APPLIES, 5000)
-                .examined(1, exam -> exam.with(WarningLog.of(List.of(), true)));
+                .examined(1, exam -> exam.withWarnings(Optional.of(WarningLog.of(List.of(), true))));
 
         assertThat(evidence(ward.seen())).singleElement().asString().contains("slow requests: 5,000");
     }
@@ -173,11 +173,11 @@ final class RecentWarningsTest {
     void without_a_log_the_counters_tell_what_has_risen_within_the_hour() {
         var before = new Ward().withoutSsh().has(2, Metric.SLOW_APPLIES, 400).seen();
         var hourAgo = before.exam().of(Scene.client(2)).orElseThrow().latest();
-        var past = new Past(Map.of(Scene.address(2), new Past.Course(List.of(), List.of(), hourAgo)), List.of());
+        var past = Past.NONE.withMembers(Map.of(Scene.address(2), new Past.Course(List.of(), List.of(), hourAgo)));
         var after = new Ward().withoutSsh().has(2, Metric.SLOW_APPLIES, 450).seen();
 
-        assertThat(evidence(before.with(before.exam().after(past)))).isEmpty();
-        assertThat(evidence(after.with(after.exam().after(past))))
+        assertThat(evidence(before.withExam(before.exam().withPast(past)))).isEmpty();
+        assertThat(evidence(after.withExam(after.exam().withPast(past))))
                 .singleElement()
                 .asString()
                 .startsWith("10.0.1.2, slow requests: 50 since");
@@ -209,12 +209,13 @@ final class RecentWarningsTest {
             var text = ids.entrySet().stream()
                     .reduce(line.text(), (all, id) -> all.replace(id.getKey(), id.getValue()), (one, _) -> one);
             if (keeps.test(line)) {
-                logs.get(number - 1).add(new LogLine(at, text));
+                logs.get(number - 1).add(LogLine.ofEtcd(at, text));
             }
         }
         var ward = new Ward();
         IntStream.rangeClosed(1, 3)
-                .forEach(each -> ward.examined(each, exam -> exam.with(WarningLog.of(logs.get(each - 1), true))));
+                .forEach(each -> ward.examined(
+                        each, exam -> exam.withWarnings(Optional.of(WarningLog.of(logs.get(each - 1), true)))));
         return ward.seen();
     }
 

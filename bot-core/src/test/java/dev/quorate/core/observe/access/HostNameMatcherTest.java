@@ -28,7 +28,7 @@ final class HostNameMatcherTest {
         var scene = Scene.of(3);
         for (var number = 1; number <= 3; number++) {
             var peer = new Url("http", "abc".charAt(number - 1) + ".corp.test", 2380);
-            scene.member(number, new Member(Scene.id(number), "m" + number, List.of(peer), List.of(), false))
+            scene.member(number, Member.of(Scene.id(number), "m" + number, List.of(peer), List.of(), false))
                     .host(number, host -> host.environment.put(PEERS, peer.toString()));
         }
         return scene;
@@ -36,7 +36,7 @@ final class HostNameMatcherTest {
 
     private static Map<Address, Address> names(ClusterState seen, DnsAnswers dns, Address... more) {
         var endpoints = List.of(Scene.client(1), Scene.client(2), Scene.client(3));
-        var inventory = new Inventory(Scene.NAME, endpoints, List.of(more), List.of());
+        var inventory = Inventory.of(Scene.NAME, endpoints, List.of(more), List.of());
         return new HostNameMatcher(inventory, Map.of(), seen, Optional.empty(), dns).matchNames();
     }
 

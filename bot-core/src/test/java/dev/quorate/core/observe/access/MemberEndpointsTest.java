@@ -45,14 +45,24 @@ final class MemberEndpointsTest {
     @Test
     void it_counts_while_a_plan_may_add_it_back() throws InterruptedException {
         var seen = observeAfterRemoval();
-        var run = new OpenRun("7f3a91c2", "replace", OpenRun.State.HALTED, "step 4 of 15", seen.at(), Set.of(), "");
+        var run = new OpenRun(
+                "7f3a91c2",
+                "replace",
+                OpenRun.State.HALTED,
+                "step 4 of 15",
+                seen.at(),
+                Set.of(),
+                "",
+                Set.of(),
+                "",
+                false);
 
-        assertThat(follow(seen.with(seen.exam().beside(List.of(run))))).contains(url(5));
+        assertThat(follow(seen.withExam(seen.exam().withRuns(List.of(run))))).contains(url(5));
     }
 
     @Test
     void the_list_of_another_cluster_retires_nobody() throws InterruptedException {
-        assertThat(follow(observeAfterRemoval().with(Lineage.of(new ClusterId(1)))))
+        assertThat(follow(observeAfterRemoval().withLineage(Lineage.of(new ClusterId(1)))))
                 .contains(url(5));
     }
 
@@ -63,7 +73,7 @@ final class MemberEndpointsTest {
                 .filter(view -> !view.endpoint().equals(url(4)))
                 .toList();
 
-        assertThat(follow(seen.with(withoutFourth))).contains(url(5));
+        assertThat(follow(seen.withEndpoints(withoutFourth))).contains(url(5));
     }
 
     @Test

@@ -212,7 +212,7 @@ final class StallAwareDeadlineTest {
         @Override
         public EndpointView observe(Url endpoint, Duration deadline) {
             var evidence = etcd.observe(endpoint, deadline).evidence();
-            return new EndpointView.Silent(endpoint, evidence, EndpointView.Silence.TLS, "it has expired");
+            return EndpointView.Silent.of(endpoint, evidence, EndpointView.Silence.TLS, "it has expired");
         }
     }
 }

@@ -54,7 +54,7 @@ final class ClusterHistoryTest {
         history.noteLeaderAndAlarms(Scene.of(3)
                 .silent(1)
                 .silent(2)
-                .reading(3, new EndpointView.NotCurrent("no leader"))
+                .reading(3, EndpointView.NotCurrent.of("no leader"))
                 .state());
 
         assertThat(history.past().events())
@@ -67,6 +67,6 @@ final class ClusterHistoryTest {
         var endpoints = cluster.inventory(List.of()).endpoints().stream()
                 .map(url -> cluster.observe(url, Duration.ofSeconds(1)))
                 .toList();
-        history.addObservation(new ClusterState(name, clock.now(), endpoints, List.of(), List.of()), false);
+        history.addObservation(ClusterState.of(name, clock.now(), endpoints, List.of(), List.of()), false);
     }
 }

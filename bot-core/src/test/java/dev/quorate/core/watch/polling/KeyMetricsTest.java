@@ -40,16 +40,17 @@ final class KeyMetricsTest {
     private static Optional<KeyFall> fall(long deletes, boolean hasNamespaces) {
         var history = new ClusterHistory(url -> url);
         var first = sample(30, 1000, 0);
-        var _ = history.noteKeys(seen(Vitals.NONE.sampled(List.of(first))));
-        var vitals = Vitals.NONE.sampled(List.of(first, sample(41, 50, deletes)));
-        var compacted = new KeyHistory(new KeyCount(41, 50), 41, Optional.empty(), hasNamespaces);
+        var _ = history.noteKeys(seen(Vitals.NONE.withSamples(List.of(first))));
+        var vitals = Vitals.NONE.withSamples(List.of(first, sample(41, 50, deletes)));
+        var compacted = new KeyHistory(
+                KeyCount.of(41, 50), 41, Optional.empty(), hasNamespaces, Optional.empty(), Optional.empty());
         return KeyLoss.confirmFall(
                 history.noteKeys(seen(vitals)).orElseThrow(),
-                seen(vitals.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(compacted)))));
+                seen(vitals.withContents(Contents.UNKNOWN.withKeys(Optional.of(compacted)))));
     }
 
     private static ClusterState seen(Vitals vitals) {
-        return Scene.of(3).state().with(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
+        return Scene.of(3).state().withExam(Examination.NONE.withEndpoints(Map.of(Scene.client(2), vitals)));
     }
 
     private static Metrics sample(long revision, long keys, long deletes) {

@@ -16,12 +16,8 @@ public record Option<T>(List<String> names, String label, Class<T> type, String 
         names = List.copyOf(names);
     }
 
-    public Option(List<String> names, String label, Class<T> type, String help) {
-        this(names, label, type, help, Optional.empty());
-    }
-
     public static <T> Option<T> of(String name, String label, Class<T> type, String help) {
-        return new Option<>(List.of(name), label, type, help);
+        return new Option<>(List.of(name), label, type, help, Optional.empty());
     }
 
     public static Option<String> text(String name, String label, String help) {

@@ -63,7 +63,8 @@ final class TranscriptFormatter {
 
     /// Leaves out the time, the level and the JSON of a line of etcd's log.
     private List<String> formatGist(ChatLine journal) {
-        return formatByKind(journal, new LogLine(Instant.EPOCH, journal.text("text")).gist());
+        return formatByKind(
+                journal, LogLine.ofEtcd(Instant.EPOCH, journal.text("text")).gist());
     }
 
     private List<String> formatByKind(ChatLine line, String text) {

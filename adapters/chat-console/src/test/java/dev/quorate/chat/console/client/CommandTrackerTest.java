@@ -9,6 +9,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -172,7 +173,7 @@ final class CommandTrackerTest {
         var first = notice instanceof Notice.CardShown(var card)
                 && card.state() == RunState.WAITING
                 && card.votes().isEmpty();
-        var json = new NoticeJson(Samples.AT, new Place("console:ops", thread)).render(notice, first);
+        var json = new NoticeJson(Samples.AT, new Place("console:ops", thread), Optional.empty()).render(notice, first);
         return new ChatLine(json.getFirst());
     }
 }

@@ -80,7 +80,7 @@ final class DiscordMarkdown {
         for (var span : CopyableLinks.styleAsCode(line).spans()) {
             if (!spans.isEmpty() && span.second() == 0 && spans.getLast().style() == span.style()) {
                 var before = spans.removeLast();
-                spans.add(new Span(before.text() + span.text(), span.style()));
+                spans.add(new Span(before.text() + span.text(), span.style(), 0));
             } else {
                 spans.add(span);
             }

@@ -151,7 +151,8 @@ final class DiscordClientTest {
                         .mapToObj(n -> "restart member m" + n)
                         .toList());
         return new DiscordRenderer(page)
-                .renderNotice(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
+                .renderNotice(new Notice.Incident(
+                        "1", "prod", Notice.Incident.Stage.CHANGED, report, List.of(), Optional.empty()))
                 .message();
     }
 

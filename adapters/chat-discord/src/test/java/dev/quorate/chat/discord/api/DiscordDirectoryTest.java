@@ -36,7 +36,7 @@ final class DiscordDirectoryTest {
     private static final String GUILD = "290926798626357999";
     private static final String ROOM = "1098765432109876543";
     private static final String THREAD = "1098765432109876999";
-    private static final People.Account ANN = new People.Account("discord", "80351110224678912");
+    private static final People.Account ANN = People.Account.ofId("discord", "80351110224678912");
     private static final Place AT_TOP =
             DiscordLocation.atTopLevel(ROOM, "1", ANN.id()).toPlace();
     private static final Place IN_THREAD =
@@ -209,11 +209,11 @@ final class DiscordDirectoryTest {
     @Test
     void accounts_and_places_of_other_shapes_are_in_doubt_without_a_call() {
         var directory = directory();
-        assertThat(directory.refusalFor(new People.Account("slack", ANN.id()), AT_TOP))
+        assertThat(directory.refusalFor(People.Account.ofId("slack", ANN.id()), AT_TOP))
                 .isPresent();
-        assertThat(directory.refusalFor(new People.Account("discord", "@me"), AT_TOP))
+        assertThat(directory.refusalFor(People.Account.ofId("discord", "@me"), AT_TOP))
                 .isPresent();
-        assertThat(directory.refusalFor(new People.Account("discord", "1/../2"), AT_TOP))
+        assertThat(directory.refusalFor(People.Account.ofId("discord", "1/../2"), AT_TOP))
                 .isPresent();
         assertThat(directory.refusalFor(ANN, new Place("slack:C1", "top:1:1"))).isPresent();
         assertThat(directory.refusalFor(ANN, new Place("discord:x", "top:1:1"))).isPresent();
@@ -234,9 +234,9 @@ final class DiscordDirectoryTest {
             var directory = new DiscordDirectory(api, Set.of(FakeDiscord.GUILD), clock);
             assertThat(directory.refusalFor(ANN, AT_TOP)).isEmpty();
             assertThat(directory.refusalFor(ANN, IN_THREAD)).isEmpty();
-            assertThat(directory.refusalFor(new People.Account("discord", "800000000000000001"), AT_TOP))
+            assertThat(directory.refusalFor(People.Account.ofId("discord", "800000000000000001"), AT_TOP))
                     .isPresent();
-            assertThat(directory.refusalFor(new People.Account("discord", FakeDiscord.BOT_USER), AT_TOP))
+            assertThat(directory.refusalFor(People.Account.ofId("discord", FakeDiscord.BOT_USER), AT_TOP))
                     .isPresent();
             var direct = discord.person(ANN.id()).directChannel();
             assertThat(directory.refusalFor(

@@ -269,7 +269,8 @@ final class ThreadTest {
                         "prod",
                         Notice.Incident.Stage.BEGUN,
                         Reports.quoting("no space left on device"),
-                        List.of(BOB)),
+                        List.of(BOB),
+                        Optional.empty()),
                 new Notice.Offered("I do not know that.", List.of("health", "members")),
                 new Notice.AlreadyAsked(Scenes.waiting(Scenes.replace(), Scenes.ONE)),
                 new Notice.Timed(

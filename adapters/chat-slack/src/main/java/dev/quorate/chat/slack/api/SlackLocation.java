@@ -92,7 +92,7 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
     /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
     public IncomingMessage toIncoming(String text, IncomingMessage.Addressing addressing, String delivery) {
         return new IncomingMessage(
-                new People.Account(CHAT_NAME, user), toPlace(), text, addressing, Optional.of(delivery));
+                People.Account.ofId(CHAT_NAME, user), toPlace(), text, addressing, Optional.of(delivery));
     }
 
     /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.

@@ -103,7 +103,7 @@ public record ShortcutAndHomeHandler(
     }
 
     private Map<String, List<Card>> overviewFor(String user) {
-        return menus.overview().apply(new People.Account(SlackLocation.CHAT_NAME, user));
+        return menus.overview().apply(People.Account.ofId(SlackLocation.CHAT_NAME, user));
     }
 
     private void publishHome(String user) {

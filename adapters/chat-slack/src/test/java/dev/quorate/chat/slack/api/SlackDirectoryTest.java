@@ -283,7 +283,7 @@ final class SlackDirectoryTest {
                                 .orElseThrow()
                                 .toPlace()))
                 .isPresent();
-        assertThat(directory.refusalFor(new People.Account("unix", "alice"), here))
+        assertThat(directory.refusalFor(People.Account.ofId("unix", "alice"), here))
                 .isPresent();
         assertThat(directory.refusalFor(account(ALICE), new Place("console:ops", "")))
                 .isPresent();
@@ -300,7 +300,7 @@ final class SlackDirectoryTest {
     }
 
     private static People.Account account(String id) {
-        return new People.Account("slack", id);
+        return People.Account.ofId("slack", id);
     }
 
     private static Shape allowed(String name, Consumer<JsonObject> user) {
