@@ -3,7 +3,6 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
@@ -40,12 +39,9 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
             var prober = new PeerPortProber(new PreflightRunner(cluster.etcd(), cluster.hosts()));
             var ports = threads.submit(() -> prober.findBlockedPorts(seen));
             var read = meanwhile.addTo(seen);
-            var runs = seen.exam().runs();
+            var exam = seen.exam().withHosts(BatchRunner.await(diagnostics)).withEndpoints(BatchRunner.await(vitals));
             var examined = PeerPortProber.withBlockedPorts(read, BatchRunner.await(ports))
-                    .withExam(Examination.NONE
-                            .withHosts(BatchRunner.await(diagnostics))
-                            .withEndpoints(BatchRunner.await(vitals))
-                            .withRuns(runs));
+                    .withExam(exam);
             return PeerPortProber.withBlockedPorts(examined, prober.findPortsOfLostPeers(examined));
         }
     }

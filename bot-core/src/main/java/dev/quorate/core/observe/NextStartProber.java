@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -188,11 +187,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                 host,
                 (_, known) -> known.withNextStart(
                         Optional.of(known.nextStart().map(check::and).orElse(check)))));
-        return seen.withExam(Examination.NONE
-                .withHosts(hosts)
-                .withEndpoints(diagnostics.endpoints())
-                .withRuns(diagnostics.runs())
-                .withPast(diagnostics.past()));
+        return seen.withExam(diagnostics.withHosts(hosts));
     }
 
     /// etcd 3.6 takes the members from its database, where 3.5 only wrote them.

@@ -24,8 +24,7 @@ record StoppedWalReader(HostReader hosts) {
         var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
         var views = BatchRunner.mapAllInParallel(
                 seen.hosts(), host -> isLost ? withWalEnd(host) : withWalEndIfReadable(host));
-        return ClusterState.of(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots())
-                .withHashes(seen.hashes());
+        return seen.withHosts(views);
     }
 
     /// The same observation, with the end of the log on this one host, if its member is stopped and the log can be

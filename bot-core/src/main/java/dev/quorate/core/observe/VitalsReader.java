@@ -3,7 +3,6 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
@@ -93,10 +92,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
             var known = withClientPort(view, seen);
             return hasFile || isUnreachable(view, known) ? known : known.withPeerPort(tryPeerPort(view, seen));
         });
-        return seen.withExam(Examination.NONE
-                .withHosts(diagnostics.hosts())
-                .withEndpoints(shaken)
-                .withRuns(diagnostics.runs()));
+        return seen.withExam(diagnostics.withEndpoints(shaken));
     }
 
     /// Adds how the members that answer were started, where no login can show it.
