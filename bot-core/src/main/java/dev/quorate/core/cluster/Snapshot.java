@@ -37,8 +37,6 @@ public record Snapshot(
                 at, path, bytes, sha256, revision, List.of(), Provenance.OF_A_PLAN, new SnapshotLogin.Unknown());
     }
 
-    }
-
     public Snapshot copiedTo(String copyPath, String copySha256) {
         return withPath(copyPath).withSha256(copySha256);
     }

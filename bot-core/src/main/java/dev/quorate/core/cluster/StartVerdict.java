@@ -28,9 +28,7 @@ public sealed interface StartVerdict {
     }
 
     /// A fact is missing, which another observation may bring. etcd must stay stopped until then.
-    record Unknown(String why, Remedy remedy) implements StartVerdict {
-        }
-    }
+    record Unknown(String why, Remedy remedy) implements StartVerdict {}
 
     enum Reason {
         /// The start could lose writes, there or on another host.

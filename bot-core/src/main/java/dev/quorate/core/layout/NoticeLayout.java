@@ -82,7 +82,9 @@ public final class NoticeLayout {
     /// card loses its buttons when the plan is over.
     public static MessageLayout linkToCard(Notice.AlreadyAsked asked, String url, MessageSizeLimits limits) {
         var plan = asked.card().request().digest().brief();
-        return of(asked, limits).withCommandButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
+        return of(asked, limits)
+                .withCommandButtons(List.of())
+                .withLink(new MessageLayout.Link("Go to plan " + plan, url));
     }
 
     private static MessageLayout layOutMultilineRefusal(Refusal refusal, MessageSizeLimits limits) {
