@@ -31,7 +31,6 @@ final class SurveyRulesTest {
             "Copy",
             "Copies",
             "ClusterIdComparison",
-            "DataExtent",
             "KeptCopies",
             "SplitBrain",
             "SnapshotCatalog",
@@ -117,7 +116,7 @@ final class SurveyRulesTest {
     /// The others are released shortcuts, or fetch and verify files ahead of need.
     @Test
     void only_the_survey_asks_which_restore_is_best() {
-        assertThat(callersOf(RestoreChoice.class, "of")).containsExactly("LatestRestoreGuard", "Survey");
+        assertThat(callersOf(RestoreChoice.class, "of")).containsExactly("Survey");
         assertThat(callersOf(SnapshotCatalog.class, "bestToRestore"))
                 .containsExactly(
                         "ClusterState", "DeletionLocator", "OffSiteVerifier", "RestoreChoice", "SnapshotFetcher");

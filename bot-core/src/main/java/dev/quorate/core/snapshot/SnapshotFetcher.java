@@ -81,10 +81,12 @@ final class SnapshotFetcher {
             return READY;
         } catch (IOException e) {
             if (hasOwn) {
-                return new SnapshotProvider.Ready(List.of(Remark.warning(storage.name()
-                        + " may have a better snapshot than this one, but I could not get it: "
-                        + IoErrorText.describe(e)
-                        + ".")), Optional.empty());
+                return new SnapshotProvider.Ready(
+                        List.of(Remark.warning(storage.name()
+                                + " may have a better snapshot than this one, but I could not get it: "
+                                + IoErrorText.describe(e)
+                                + ".")),
+                        Optional.empty());
             }
             if (index.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
                 throw e;
