@@ -122,7 +122,7 @@ final class ReleasedStore {
                 release,
                 folder,
                 journal,
-                new WatchSettings(Map.of(), false, WatchSettings.DEFAULT_INTERVAL),
+                WatchSettings.of(Map.of(), false, WatchSettings.DEFAULT_INTERVAL),
                 new SettableClock(SOON_AFTER));
     }
 

@@ -81,7 +81,7 @@ final class MemoryBot implements ChatPort.Live {
                                         Map.of(),
                                         Map.of(inventory.name(), WatchSettings.DEFAULT_HOST_CHECK_INTERVAL),
                                         true)
-                                : new WatchSettings(Map.of(), false, WatchSettings.DEFAULT_INTERVAL))
+                                : WatchSettings.of(Map.of(), false, WatchSettings.DEFAULT_INTERVAL))
                 .build();
     }
 

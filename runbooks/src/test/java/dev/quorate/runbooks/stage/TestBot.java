@@ -162,7 +162,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, 
                 Account.ofId("unix", "dave"), new Person("dave", Set.of())));
         private CheckpointRecipients recipients = CheckpointRecipients.NOBODY;
         private RateLimit rateLimit = RateLimit.standard();
-        private WatchSettings watch = new WatchSettings(Map.of(), false, WatchSettings.DEFAULT_INTERVAL);
+        private WatchSettings watch = WatchSettings.of(Map.of(), false, WatchSettings.DEFAULT_INTERVAL);
         private PagingTargets paging = PagingTargets.OFF;
 
         private Builder(Clock clock, Store store) {
