@@ -73,7 +73,6 @@ final class PermitRulesTest {
 
         assertThat(visible).noneMatch(method -> isActingPort(method.getRawReturnType()));
         assertThat(visible)
-                .filteredOn(method -> !method.getName().equals("reader"))
                 .isNotEmpty()
                 .allMatch(method -> method.getRawParameterTypes().getFirst().isEquivalentTo(Permit.class));
         assertThat(all.get(ClusterPorts.class).getFields())
@@ -90,7 +89,8 @@ final class PermitRulesTest {
                         .filter(PermitRulesTest::isActingPort)
                         .isPresent());
 
-        assertThat(namesOf(holders)).containsExactly("ClusterPorts");
+        // ManagedCluster only passes them on. The next test shows that it keeps none.
+        assertThat(namesOf(holders)).containsExactly("ClusterPorts", "ManagedCluster");
     }
 
     @Test

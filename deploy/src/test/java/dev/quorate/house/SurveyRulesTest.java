@@ -119,7 +119,7 @@ final class SurveyRulesTest {
         assertThat(callersOf(RestoreChoice.class, "of")).containsExactly("Survey");
         assertThat(callersOf(SnapshotCatalog.class, "bestToRestore"))
                 .containsExactly(
-                        "ClusterState", "DeletionLocator", "OffSiteVerifier", "RestoreChoice", "SnapshotFetcher");
+                        "DeletionLocator", "OffSiteVerifier", "RestoreChoice", "SnapshotCatalog", "SnapshotFetcher");
     }
 
     /// A growing lone member is its own way back.

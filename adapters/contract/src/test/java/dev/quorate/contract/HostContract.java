@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
@@ -223,7 +223,7 @@ public abstract class HostContract {
         assertThat(act(new Action.WriteDropIn(host(), unit(), dropIn(), DROP_IN)))
                 .isInstanceOf(CallOutcome.Done.class);
         var written = look().unit().orElseThrow();
-        assertThat(written.dropIns()).contains(new HostView.DropIn(dropIn(), Fingerprint.sha256(DROP_IN)));
+        assertThat(written.dropIns()).contains(new HostView.DropIn(dropIn(), Sha256.of(DROP_IN)));
         assertThat(written.loadedDropIns()).doesNotContain(dropIn());
         assertThat(written.environment()).doesNotContainKey("QUORATE_CONTRACT");
 
@@ -249,7 +249,7 @@ public abstract class HostContract {
             assertThat(act(new Action.WriteSettings(host(), SETTINGS, "root", content)))
                     .isInstanceOf(CallOutcome.Done.class);
             assertThat(look().unit().orElseThrow().settingsFiles())
-                    .contains(new HostView.DropIn(SETTINGS, Fingerprint.sha256(content)));
+                    .contains(new HostView.DropIn(SETTINGS, Sha256.of(content)));
         }
         for (var times = 0; times < 2; times++) {
             assertThat(act(new Action.RemoveSettings(host(), SETTINGS))).isInstanceOf(CallOutcome.Done.class);

@@ -166,7 +166,7 @@ final class FaultyCluster implements AutoCloseable {
     private ClusterHealth.Clear clear(String what, Predicate<ClusterHealth.Clear> sought) {
         return eventually(
                 what,
-                () -> look().health() instanceof ClusterHealth.Clear health && sought.test(health)
+                () -> ClusterHealth.of(look()) instanceof ClusterHealth.Clear health && sought.test(health)
                         ? Optional.of(health)
                         : Optional.empty());
     }
@@ -186,7 +186,7 @@ final class FaultyCluster implements AutoCloseable {
         try {
             return Await.value(what, look);
         } catch (AssertionError e) {
-            throw new AssertionError(e.getMessage() + "; " + look().health(), e);
+            throw new AssertionError(e.getMessage() + "; " + ClusterHealth.of(look()), e);
         }
     }
 

@@ -244,7 +244,7 @@ final class GrpcMemberObserverTest {
 
     private Optional<Integer> healthyVoters() {
         var seen = ClusterState.of(new ClusterName("lab"), clock.now(), lookAtAll(), List.of(), List.of());
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 ? Optional.of(clear.healthyVoters().size())
                 : Optional.empty();
     }

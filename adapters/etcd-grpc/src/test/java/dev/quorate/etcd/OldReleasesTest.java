@@ -93,13 +93,13 @@ final class OldReleasesTest {
     void a_hidden_key_is_data_and_a_new_cluster_has_none(String release) throws IOException {
         try (var cluster = startWithV2(release)) {
             var at = cluster.endpoints().getFirst();
-            assertThat(DataPresence.of(awaitStatus(at))).isEqualTo(DataPresence.NONE);
+            assertThat(awaitStatus(at).presence()).isEqualTo(DataPresence.NONE);
             new V2Client(at).put("_coreos.com/fleet/job", "web");
             Await.until("the hidden key counts", () -> {
                 // A new process of the bot remembers nothing.
                 close();
                 open();
-                return DataPresence.of(awaitStatus(at)) == DataPresence.V2_KEYS;
+                return awaitStatus(at).presence() == DataPresence.V2_KEYS;
             });
         }
     }

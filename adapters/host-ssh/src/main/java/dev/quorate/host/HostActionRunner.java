@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.CallOutcome;
@@ -144,7 +144,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
             case Action.BackUpData(_, var directory, var suffix) ->
                 ScriptCommand.of(HostScript.BACK_UP_DATA, directory, suffix, "etcdctl");
             case Action.WriteSettings(_, var path, var owner, var content) ->
-                ScriptCommand.of(HostScript.WRITE_SETTINGS, path, Fingerprint.sha256(content), owner)
+                ScriptCommand.of(HostScript.WRITE_SETTINGS, path, Sha256.of(content), owner)
                         .withInput(new ScriptCommand.TextInput(content));
             case Action.Mount(_, var directory, var byUnit) ->
                 ScriptCommand.of(HostScript.MOUNT, directory, byUnit ? "unit" : "fstab");
@@ -171,7 +171,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory, boolean 
             case Action.PutBack(_, var directory, var suffix) ->
                 ScriptCommand.of(HostScript.RENAME_DATA, directory, suffix, "back");
             case Action.WriteDropIn(_, _, var path, var content) ->
-                ScriptCommand.of(HostScript.WRITE_DROP_IN, path, Fingerprint.sha256(content))
+                ScriptCommand.of(HostScript.WRITE_DROP_IN, path, Sha256.of(content))
                         .withInput(new ScriptCommand.TextInput(content));
             case Action.RemoveDropIn(_, _, var path) -> ScriptCommand.of(HostScript.REMOVE_DROP_IN, path);
         };

@@ -1,8 +1,8 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.host.wal.WalHeader;
 import java.nio.ByteBuffer;

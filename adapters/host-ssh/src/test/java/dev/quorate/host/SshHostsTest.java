@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.HostView.Unreached;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
@@ -576,7 +576,7 @@ final class SshHostsTest {
                 .isInstanceOf(CallOutcome.Done.class);
         assertThat(received).hasValue(content);
         assertThat(host.lines().getFirst())
-                .endsWith("write-drop-in '" + DROP_IN + "' '" + Fingerprint.sha256(content) + "'")
+                .endsWith("write-drop-in '" + DROP_IN + "' '" + Sha256.of(content) + "'")
                 .doesNotContain("reboot");
     }
 
@@ -679,7 +679,7 @@ final class SshHostsTest {
                         "remove-drop-in '" + SETTINGS + "'",
                         "restore-data '/var/lib/etcd2' 'a.db' 'etcdctl' 'etcd' 'a' 'a=http://10.0.1.1:2380' 't'"
                                 + " 'http://10.0.1.1:2380' '0' '0896f28cb3baaad1e4dc01109de8af9ff9ae9ee6c401'",
-                        "write-settings '" + SETTINGS + "' '" + Fingerprint.sha256(content) + "' 'etcd'",
+                        "write-settings '" + SETTINGS + "' '" + Sha256.of(content) + "' 'etcd'",
                         "receive-snapshot '/var/lib/etcd2' 'a.db' '" + "0a".repeat(32) + "'");
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
@@ -150,7 +150,7 @@ final class VolumeRebuildTest {
     void a_transfer_whose_connection_hangs_is_ended_by_the_next() throws Exception {
         var input = new ScriptRequests();
         input.send("half");
-        var command = ScriptCommand.of(HostScript.RECEIVE_SNAPSHOT, path, "sent.db", Fingerprint.sha256(CONTENT));
+        var command = ScriptCommand.of(HostScript.RECEIVE_SNAPSHOT, path, "sent.db", Sha256.of(CONTENT));
         var runner = new ContainerScriptRunner(shell());
         var hanging = CompletableFuture.runAsync(
                 () -> runner.run(command.withInput(input), Deadline.after(DEADLINE.multipliedBy(3))),
@@ -217,7 +217,7 @@ final class VolumeRebuildTest {
 
     private Action.SendSnapshot send(String content) throws IOException {
         var file = Files.writeString(volume.resolve("saved.db"), content);
-        return new Action.SendSnapshot(POD, file.toString(), Fingerprint.sha256(CONTENT), path, "sent.db");
+        return new Action.SendSnapshot(POD, file.toString(), Sha256.of(CONTENT), path, "sent.db");
     }
 
     private LocalContainerShell shell() throws IOException, InterruptedException {

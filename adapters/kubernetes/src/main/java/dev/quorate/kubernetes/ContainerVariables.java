@@ -2,7 +2,7 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.notice.TextEscaper;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +98,7 @@ final class ContainerVariables {
     /// Secret values are left out, because the digest is stored.
     Optional<String> findConfigMapDigest() {
         return namesConfigMaps && unreadConfigMaps.isEmpty()
-                ? Optional.of(Fingerprint.sha256(fromConfigMaps.toString()).substring(0, 16))
+                ? Optional.of(Sha256.of(fromConfigMaps.toString()).substring(0, 16))
                 : Optional.empty();
     }
 

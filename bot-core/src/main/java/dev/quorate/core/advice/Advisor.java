@@ -290,7 +290,7 @@ public final class Advisor {
         }
         var host = new Address(command.request().object());
         var pod = ObservedPod.at(host, seen).filter(one -> one.isReportedEmpty() || one.stopsWithoutHarm());
-        if (pod.isPresent() && !(seen.health() instanceof ClusterHealth.Clear)) {
+        if (pod.isPresent() && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             return pod.get().hold(command.words() + " This holds the pod:");
         }
         return findRefusal(command.request())

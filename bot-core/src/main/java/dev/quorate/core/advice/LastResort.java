@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -48,7 +49,7 @@ record LastResort(Advisor advisor, ClusterState seen) {
         return seen.hosts().stream()
                 .filter(host -> !seen.isServingAt(host.address()))
                 .flatMap(host -> host instanceof HostView.Unreached gone ? Stream.of(gone) : Stream.empty())
-                .filter(gone -> !seen.isGoneForGood(gone.address()))
+                .filter(gone -> !new RetiredHosts(seen).isGoneForGood(gone.address()))
                 .findFirst()
                 .map(gone -> new Cure.ByHand(("I must first see " + gone.address() + ", which I cannot reach: "
                                 + gone.why() + ". " + gone.instead())

@@ -96,7 +96,9 @@ enum ClusterFact implements ErrorFact {
 
     /// Without a quorum, the headline of the diagnosis says all that is known.
     private static List<String> withQuorum(ClusterState seen, Function<ClusterHealth.Clear, String> sentences) {
-        return seen.health() instanceof ClusterHealth.Clear clear ? List.of(sentences.apply(clear)) : List.of();
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
+                ? List.of(sentences.apply(clear))
+                : List.of();
     }
 
     /// Members with the same clause share a line.

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Cure;
@@ -48,7 +49,7 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
 
     private List<Report.Row> check(ClientError error) {
         var cause = findCause(error);
-        var isUrgent = !(seen.health() instanceof ClusterHealth.Clear)
+        var isUrgent = !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)
                 || findings.stream()
                         .anyMatch(
                                 finding -> Findings.affectsHealth(finding) && finding.severity() == Severity.CRITICAL);
@@ -85,7 +86,8 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
         if (RecentWarnings.isAmong(findings)) {
             return "No fault that I know of causes it at this moment, but read etcd's warnings below. ";
         }
-        return seen.voterHosts().stream().allMatch(host -> seen.facts(host).isPresent())
+        return TrustedMemberList.voterHosts(seen).stream()
+                        .allMatch(host -> seen.facts(host).isPresent())
                 ? "I see no cause for it in the cluster now. "
                 : "I see no cause for it in the cluster now, but I could not inspect every host. ";
     }
@@ -96,7 +98,7 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
             return List.of(Report.Row.text("Do not change etcd's settings until the problem below is solved."));
         }
         var change = Report.Row.text(error.change());
-        if (StaticPod.isOnAnyHost(seen)) {
+        if (StaticPod.isOnAnyHost(seen.hosts())) {
             return List.of(
                     change,
                     Report.Row.text("kubelet restarts etcd as soon as its manifest changes. Edit one host at a time,"
@@ -126,7 +128,7 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
         if (!Findings.affectsHealth(finding) || (finding.layer() == Layer.BOT && !Findings.isAboutOpenRun(finding))) {
             return false;
         }
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return true;
         }
         if (finding.layer() == Layer.LOAD) {

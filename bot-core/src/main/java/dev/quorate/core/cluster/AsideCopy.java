@@ -19,7 +19,7 @@ public record AsideCopy(
     }
 
     /// `owner` is empty if etcd could not start from that log.
-    public AsideCopy withLog(Optional<HostView.WalIdentity> owner) {
+    public AsideCopy withLog(Optional<WalIdentity> owner) {
         return new AsideCopy(
                 host,
                 path,
@@ -30,7 +30,7 @@ public record AsideCopy(
     }
 
     /// Whether its log has turned out to be damaged, missing, or somebody else's.
-    public boolean lacksLogOf(HostView.WalIdentity member) {
+    public boolean lacksLogOf(WalIdentity member) {
         return isLogRead && !database.flatMap(DatabaseEnd::owner).equals(Optional.of(member));
     }
 

@@ -39,7 +39,7 @@ public record BlockedMember(Member member, boolean certain) {
         var mayBe = member.started()
                 && member.voter()
                 && isSilent
-                && hasActivePeers(seen.exam(), member).orElse(mayListen);
+                && seen.exam().hasActivePeers(member).orElse(mayListen);
         return Optional.of(new BlockedMember(member, false)).filter(_ -> mayBe);
     }
 
@@ -57,15 +57,6 @@ public record BlockedMember(Member member, boolean certain) {
 
     private static Optional<Boolean> readDefragMetric(ClusterState seen, Url endpoint) {
         return seen.exam().findMetric(endpoint, Metric.DEFRAGMENTING).map(value -> value > 0);
-    }
-
-    /// Whether another member is connected to it; empty if none tells. etcd lists only the peers that it has met since
-    /// its start.
-    public static Optional<Boolean> hasActivePeers(Examination exam, Member member) {
-        return exam.latestSamples()
-                .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
-                .map(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0)
-                .reduce(Boolean::logicalOr);
     }
 
     private static boolean mayListen(ClusterState seen, EndpointView view) {

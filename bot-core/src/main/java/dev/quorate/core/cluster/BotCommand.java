@@ -98,21 +98,6 @@ public record BotCommand(Verb verb, String object, String clause) {
         return new BotCommand(Verb.ADD_MEMBER, name, host.value());
     }
 
-    /// Takes the name from the host's settings. If they have none that is free, the address is the name.
-    public static BotCommand add(Address host, ClusterState seen) {
-        var name = seen.unit(host)
-                .flatMap(unit -> unit.setting("ETCD_NAME"))
-                .filter(Address::isValid)
-                .filter(own -> !(seen.health() instanceof ClusterHealth.Clear clear)
-                        || clear.members().stream()
-                                .noneMatch(member -> member.name().equals(own) && !member.isAt(host)));
-        return add(name.orElse(host.value()), host);
-    }
-
-    public static BotCommand add(List<Address> hosts, ClusterState seen) {
-        return hosts.size() == 1 ? add(hosts.getFirst(), seen) : of(Verb.ADD_MEMBERS, joinHosts(hosts));
-    }
-
     public static BotCommand promote(Address learner) {
         return of(Verb.PROMOTE_MEMBER, learner.value());
     }
@@ -171,6 +156,10 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     public static BotCommand restart(Address member) {
         return of(Verb.RESTART_MEMBER, member.value());
+    }
+
+    public static BotCommand add(List<Address> hosts) {
+        return of(Verb.ADD_MEMBERS, joinHosts(hosts));
     }
 
     public static BotCommand start(Address member) {

@@ -147,15 +147,6 @@ public record ChangeLogState(
         return spans.reversed().stream().filter(span -> span.has(snapshot)).findFirst();
     }
 
-    /// Returns the span with the newest data. People have given up the rest of one that a restore has replaced.
-    public Optional<Span> findLatestSpan(SnapshotCatalog catalog, Lineage lineage) {
-        return catalog.latest()
-                .flatMap(this::findSpanOf)
-                .filter(span -> lineage.current()
-                        .filter(now -> lineage.supersedes(now, span.cluster()))
-                        .isEmpty());
-    }
-
     /// Returns the spans that have this point, the newest first. After a rollback, several have the same revision.
     public List<Span> findSpansWith(RestorePoint point) {
         return spans.reversed().stream().filter(span -> span.contains(point)).toList();

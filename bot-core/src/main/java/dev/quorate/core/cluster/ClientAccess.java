@@ -88,7 +88,7 @@ public record ClientAccess(ClusterState seen) {
     /// Whether the cluster has a quorum, and a new client gets into no majority of its voters, or finds no pod behind
     /// a Service.
     public boolean isOutage() {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && (2 * unreachableVoters(health).size() > health.voters().size() || hasNoReadyPod());
     }
 
@@ -115,10 +115,10 @@ public record ClientAccess(ClusterState seen) {
 
     /// Whether the bot knows only that it cannot connect: no endpoint answers, and a majority may still be voting.
     public boolean isQuorumUnknown() {
-        if (!seen.answered().isEmpty() || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+        if (!seen.answered().isEmpty() || !(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return false;
         }
-        var voters = seen.voterHosts();
+        var voters = TrustedMemberList.voterHosts(seen);
         return 2 * voters.stream().filter(this::mayBeVoting).count() > voters.size();
     }
 

@@ -137,6 +137,23 @@ public sealed interface ClusterHealth {
         public Quorum quorum() {
             return new Quorum(voters().size(), healthyVoters().size());
         }
+
+        /// Returns the endpoint of a healthy voter, and the leader's if that is among them.
+        public Optional<Url> findHealthyVoter(ClusterState seen) {
+            return healthyVoters().stream()
+                    .sorted(Comparator.comparing(voter -> !voter.id().equals(leader())))
+                    .flatMap(voter -> seen.answeringAs(voter.id()).stream())
+                    .map(EndpointView::endpoint)
+                    .findFirst();
+        }
+
+        /// Whether what the quorum serves has data.
+        public DataPresence presence(ClusterState seen) {
+            return seen.servingEndpoints().stream()
+                    .map(view -> DataPresence.of(revision(), view.status().v2()))
+                    .reduce(DataPresence::or)
+                    .orElse(DataPresence.ofDatabase(revision()));
+        }
     }
 
     /// No current list of members: quorum is lost as far as we can see. `quorum` counts by the last list
@@ -272,5 +289,10 @@ public sealed interface ClusterHealth {
                     case EndpointView.Silent silent -> silent.endpoint() + ": " + silent.why();
                 })
                 .toList();
+    }
+
+    /// Whether the cluster has a quorum, and lists no member at this address.
+    default boolean isKnownNonMember(Address host) {
+        return this instanceof Clear clear && clear.members().stream().noneMatch(member -> member.isAt(host));
     }
 }

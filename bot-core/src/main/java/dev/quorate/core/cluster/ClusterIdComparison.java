@@ -16,14 +16,14 @@ record ClusterIdComparison(ClusterState seen, ClusterHealth.Clear cluster) {
         if (data.end().isEmpty() && data.database().isEmpty()) {
             return data.damaged() ? new Copies.Ruined() : new Copies.Unread();
         }
-        return DataPresence.of(data).isEmpty() ? new Copies.Covered() : new Copies.Apart(explainOtherId(id));
+        return data.presence().isEmpty() ? new Copies.Covered() : new Copies.Apart(explainOtherId(id));
     }
 
     /// An unknown id is a stranger's, or that of a restore by hand. It counts only next to a cluster that came from
     /// this host's own static list, and is empty or has lost data.
     private boolean isBootstrappedAgain(HostView host) {
         return Lineage.foundedBy(host).filter(cluster.id()::equals).isPresent()
-                && (DataPresence.of(cluster, seen).isEmpty()
+                && (cluster.presence(seen).isEmpty()
                         || seen.before().filter(this::hasLostDataSince).isPresent());
     }
 

@@ -4,11 +4,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// One observation of one cluster: each endpoint, each host, and the snapshots on the bot's disk. All views were
@@ -59,22 +57,6 @@ public record ClusterState(
         aside = List.copyOf(aside);
     }
 
-    /// The snapshot that `latest` means, of those on the bot's disk.
-    public Optional<Snapshot> snapshot() {
-        var catalog = catalog();
-        return catalog.latestOnDisk()
-                .map(newest -> catalog.bestToRestore().filter(catalog::isOnDisk).orElse(newest));
-    }
-
-    public SnapshotCatalog catalog() {
-        return SnapshotList.of(snapshots).toCatalog(schedule, lineage, at);
-    }
-
-    /// Returns the health derived from the views, or why none can be derived.
-    public ClusterHealth health() {
-        return ClusterHealth.of(this);
-    }
-
     public Optional<HostView> host(Address address) {
         for (var host : hosts) {
             if (host.address().equals(address)) {
@@ -92,64 +74,11 @@ public record ClusterState(
                 .toList();
     }
 
-    /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no
-    /// member list has the member of its log. Or a plan has retired it, and no etcd runs there.
-    public boolean isRetired(Address host) {
-        Predicate<MemberId> isListed =
-                id -> lastMemberList().stream().map(Member::id).anyMatch(id::equals);
-        var runs = findAnswerAt(host).isPresent() || unit(host).stream().anyMatch(HostView.UnitFacts::running);
-        return (isRetiredByPlan(host) && !runs)
-                || (seemsRetired(host)
-                        && wal(host).filter(log -> isListed.test(log.member())).isEmpty());
-    }
-
-    /// Whether a plan has removed this host or declared it lost, so that its data is not the cluster's at any
-    /// revision. That does not hold for the data of a member that was added later, nor for data that the cluster
-    /// has lost. A pod comes back under its name, so it is never retired.
-    public boolean isRetiredByPlan(Address host) {
-        var retirement = lineage.trail().retirements().get(host);
-        if (retirement == null || pod(host).isPresent()) {
-            return false;
-        }
-        var identity = wal(host)
-                .or(() -> findAnswerAt(host)
-                        .map(view -> new HostView.WalIdentity(
-                                view.status().memberId(), view.status().clusterId())));
-        var isLaterMember = identity.stream()
-                .anyMatch(ids -> lineage.current().equals(Optional.of(ids.cluster()))
-                        && !ids.member().equals(retirement.member())
-                        && !Lineage.isFounder(ids.member(), this));
-        var hasLostData = Copy.on(host, this).stream().anyMatch(copy -> copy.timeline() == Copy.Timeline.LOST);
-        return !isLaterMember && !hasLostData;
-    }
-
     /// Returns the observation as if no etcd answered on these hosts.
     public ClusterState withoutEndpointsOn(Collection<Address> absent) {
         return withEndpoints(endpoints.stream()
                 .filter(view -> !absent.contains(nameOf(view)))
                 .toList());
-    }
-
-    /// Whether this host is out of reach, and has left the cluster. A stopped member's database may know better than
-    /// the bot, if the host has joined again unseen.
-    public boolean isGoneForGood(Address host) {
-        return host(host).orElse(null) instanceof HostView.Unreached gone
-                && gone.obstacle() == HostView.Obstacle.RETIRED
-                && lastMemberList().stream().noneMatch(member -> member.isAt(host));
-    }
-
-    boolean seemsRetired(Address host) {
-        return endpoints.stream()
-                        .noneMatch(view -> view.endpoint().address().equals(host)
-                                || nameOf(view).equals(host))
-                && unit(host)
-                        .filter(unit -> unit.running() || unit.masked() || isMeantToRun(host, unit))
-                        .isEmpty();
-    }
-
-    /// A lock retires a host only together with its data. `stop member` leaves a member's log in place.
-    private boolean isMeantToRun(Address host, HostView.UnitFacts unit) {
-        return unit.isStartLocked() ? clusterIdOn(host).filter(lineage::accepts).isPresent() : unit.startsAtBoot();
     }
 
     public Optional<HostView.Facts> facts(Address address) {
@@ -160,7 +89,7 @@ public record ClusterState(
         return host(address).flatMap(HostView::data);
     }
 
-    public Optional<HostView.WalIdentity> wal(Address address) {
+    public Optional<WalIdentity> wal(Address address) {
         return host(address).flatMap(HostView::wal);
     }
 
@@ -171,7 +100,7 @@ public record ClusterState(
 
     /// Returns the id of the cluster whose log is on this host.
     Optional<ClusterId> clusterIdOn(Address address) {
-        return wal(address).map(HostView.WalIdentity::cluster);
+        return wal(address).map(WalIdentity::cluster);
     }
 
     public Optional<HostView.UnitFacts> unit(Address address) {
@@ -219,51 +148,6 @@ public record ClusterState(
                         && silent.kind() != EndpointView.Silence.REFUSED);
     }
 
-    /// Returns the member list. Without a quorum it is the last one that is known, and may be stale or empty.
-    public List<Member> lastMemberList() {
-        return TrustedMemberList.of(this).members();
-    }
-
-    /// Returns the hosts of the voters. If no list is known, the endpoints stand for them, except those that answer as
-    /// learners.
-    public List<Address> voterHosts() {
-        var hosts = endpoints.stream().map(this::nameOf).toList();
-        var unpaired = MemberLocator.of(this).listUnpaired().iterator();
-        var voters = new ArrayList<Address>();
-        for (var member : lastMemberList()) {
-            if (member.voter()) {
-                voters.add(Stream.concat(hosts.stream(), addresses().stream())
-                        .filter(member::isCalled)
-                        .findFirst()
-                        .orElseGet(() -> unpaired.hasNext() ? nameOf(unpaired.next()) : member.address()));
-            }
-        }
-        if (!voters.isEmpty()) {
-            return List.copyOf(voters);
-        }
-        var possible = hosts.stream()
-                .filter(host -> findAnswerAt(host)
-                        .filter(view -> view.status().learner())
-                        .isEmpty())
-                .toList();
-        return possible.isEmpty() ? hosts : possible;
-    }
-
-    /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down
-    /// may have missed the last change, so the highest counts. A new cluster is at 3.0 for its first seconds.
-    public Optional<Version> clusterVersion() {
-        var reported = exam.latestSamples()
-                .flatMap(sample -> sample.of(Metric.CLUSTER_VERSION).stream())
-                .map(minor -> new Version(3, minor.intValue(), 0));
-        var stored = hosts.stream()
-                .filter(host -> !isRetired(host.address()))
-                .flatMap(host -> host.data().flatMap(HostView.DataDirectory::database).stream())
-                .flatMap(database -> database.clusterVersion().stream());
-        return Stream.concat(reported, stored)
-                .filter(version -> version.isAtLeast(3, 1, 0))
-                .max(Version::compareTo);
-    }
-
     /// Whether the members that answer, or else the installed programs, are all of releases without this capability.
     public boolean lacks(Capability capability) {
         var running = answered().stream().map(view -> view.status().version());
@@ -281,7 +165,7 @@ public record ClusterState(
 
     /// Whether the files on this host have data, as far as they were read.
     public DataPresence presenceOn(Address host) {
-        return data(host).map(DataPresence::of).orElse(DataPresence.UNKNOWN);
+        return data(host).map(HostView.DataDirectory::presence).orElse(DataPresence.UNKNOWN);
     }
 
     /// Checks whether a leader election may be under way: most endpoints answer, but none can do a quorum read. Fewer
@@ -390,67 +274,19 @@ public record ClusterState(
         return withHosts(views);
     }
 
-    /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
-    public boolean holdsOutdatedLog(Address host) {
-        return health() instanceof ClusterHealth.Clear clear
-                && clusterIdOn(host)
-                        .filter(id -> lineage.supersedes(clear.id(), id))
+    public DependentUnits dependentUnits(Address host) {
+        return facts(host).map(HostView.Facts::dependents).orElse(DependentUnits.NONE);
+    }
+
+    /// Whether the data on this host is a founder's, and was created after this time.
+    public boolean isFoundedAfter(Instant time, Address host) {
+        return data(host)
+                        .flatMap(HostView.DataDirectory::times)
+                        .flatMap(DataTimes::born)
+                        .filter(time::isBefore)
+                        .isPresent()
+                && wal(host)
+                        .filter(log -> Lineage.isFounder(log.member(), hosts))
                         .isPresent();
-    }
-
-    /// Whether a restore has replaced the data on this host, whether or not the restored cluster serves.
-    public boolean holdsDataFromBeforeRestore(Address host) {
-        return host(host)
-                .flatMap(Lineage::logOn)
-                .flatMap(own -> lineage.current().filter(now -> lineage.supersedes(now, own)))
-                .isPresent();
-    }
-
-    /// Whether this host holds a restored snapshot that has never served, and so has no write of its own. The log of a
-    /// running etcd may be unread, but a restore gives its database one entry for each member.
-    public boolean holdsUnusedRestore(Address host) {
-        var data = data(host).filter(found -> found.wal().isPresent()).orElse(null);
-        var stored = database(host)
-                .filter(found -> DataPresence.ofDatabase(found.revision()).hasData())
-                .orElse(null);
-        if (data == null || stored == null || findAnswerAt(host).isPresent()) {
-            return false;
-        }
-        return data.end().isPresent()
-                ? data.end().get().term() <= 1
-                : stored.index() > 0 && stored.index() <= endpoints.size();
-    }
-
-    /// Whether a cluster without quorum has such a restore on this host, under an id that cannot be its own: the bot
-    /// expects another, or a member's log has another. That data is only a copy of somebody's file.
-    public boolean holdsForeignRestore(Address host) {
-        var id = clusterIdOn(host).orElse(null);
-        if (id == null || lineage.knows(id) || !holdsUnusedRestore(host)) {
-            return false;
-        }
-        var hasRival = addresses().stream()
-                .filter(other ->
-                        clusterIdOn(other).filter(theirs -> !theirs.equals(id)).isPresent())
-                .anyMatch(other -> !holdsUnusedRestore(other) && !seemsRetired(other));
-        return (hasRival || !lineage.accepts(id)) && health() instanceof ClusterHealth.NoQuorum;
-    }
-
-    public Fingerprint fingerprint() {
-        return Fingerprint.of(this);
-    }
-
-    /// Returns the endpoint of a healthy voter, and the leader's if that is among them.
-    public Optional<Url> findHealthyVoter(ClusterHealth.Clear health) {
-        return health.healthyVoters().stream()
-                .sorted(Comparator.comparing(voter -> !voter.id().equals(health.leader())))
-                .flatMap(voter -> answeringAs(voter.id()).stream())
-                .map(EndpointView::endpoint)
-                .findFirst();
-    }
-
-    /// Whether the cluster has a quorum, and lists no member at this address.
-    public boolean isKnownNonMember(Address host) {
-        return health() instanceof ClusterHealth.Clear clear
-                && clear.members().stream().noneMatch(member -> member.isAt(host));
     }
 }

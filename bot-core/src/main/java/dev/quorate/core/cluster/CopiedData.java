@@ -42,7 +42,7 @@ record CopiedData(ClusterState seen, StartRequest start, HostView.DataDirectory 
             return false;
         }
         var others = Stream.concat(
-                seen.catalog().all().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())),
+                SnapshotCatalog.of(seen).all().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())),
                 seen.aside().stream().map(aside -> Copy.of(aside, seen.lineage())));
         return seen.lineage().continuity().openBreak().isEmpty()
                 && own.extent().revision() >= last.revision()
@@ -63,7 +63,7 @@ record CopiedData(ClusterState seen, StartRequest start, HostView.DataDirectory 
                 .orElse(" I do not know which revision the cluster had.");
         return own
                 + last
-                + seen.catalog()
+                + SnapshotCatalog.of(seen)
                         .latest()
                         .map(snapshot -> " My newest snapshot has revision " + snapshot.revision() + ".")
                         .orElse("");

@@ -72,7 +72,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private boolean hasConflictingWrite(Address host) {
         return seen.data(host).filter(data -> data.shared() == Shared.NO).isPresent()
                 || Copy.on(host, seen)
-                        .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
+                        .filter(copy -> copy.timeline() == HistoryBreak.Timeline.LOST)
                         .isPresent();
     }
 
@@ -123,7 +123,8 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return cluster.downVoters().stream()
                 .map(Member::address)
                 .filter(host -> Copy.on(host, seen)
-                        .filter(copy -> copy.source() == Copy.Source.STATUS && copy.timeline() == Copy.Timeline.LOST)
+                        .filter(copy ->
+                                copy.source() == Copy.Source.STATUS && copy.timeline() == HistoryBreak.Timeline.LOST)
                         .isPresent())
                 .toList();
     }
@@ -138,7 +139,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         var member = seen.wal(host).orElseThrow().member();
         var times = seen.data(host).flatMap(DataDirectory::times);
         var created = times.filter(known -> !known.isOfACopy()).flatMap(DataTimes::born);
-        return Lineage.isFounder(member, seen)
+        return Lineage.isFounder(member, seen.hosts())
                 && cluster.member(member).isEmpty()
                 && created.isPresent()
                 && creationTimes().stream().flatMap(Optional::stream).anyMatch(created.get()::isAfter);
@@ -180,8 +181,8 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
             return new Covered();
         }
         var id = data.wal().get().cluster();
-        var side = Copy.of(data, seen.lineage()).map(Copy::timeline).orElse(Copy.Timeline.UNKNOWN);
-        if (side == Copy.Timeline.LOST) {
+        var side = Copy.of(data, seen.lineage()).map(Copy::timeline).orElse(HistoryBreak.Timeline.UNKNOWN);
+        if (side == HistoryBreak.Timeline.LOST) {
             return id.equals(cluster.id()) && hasHigherRevision(data)
                     ? new Further()
                     : new Apart("that data is from before the cluster lost its own");
@@ -202,7 +203,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     private boolean isAheadOfCluster(DataDirectory data) {
         return Copy.of(data, seen.lineage())
-                .filter(copy -> copy.timeline() != Copy.Timeline.LOST)
+                .filter(copy -> copy.timeline() != HistoryBreak.Timeline.LOST)
                 .filter(Copy.of(cluster, seen)::lacksCommittedOf)
                 .isPresent();
     }
@@ -239,9 +240,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                         .allMatch(created -> wasWrittenBefore(data, created));
     }
 
-    private boolean mayPredateBreak(DataDirectory data, Copy.Timeline side) {
+    private boolean mayPredateBreak(DataDirectory data, HistoryBreak.Timeline side) {
         return seen.lineage().continuity() instanceof Continuity.Broken
-                && side == Copy.Timeline.UNKNOWN
+                && side == HistoryBreak.Timeline.UNKNOWN
                 && hasAnyWrites(data);
     }
 
@@ -250,7 +251,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     private static boolean hasAnyWrites(DataDirectory data) {
-        return !DataPresence.of(data).isEmpty();
+        return !data.presence().isEmpty();
     }
 
     private boolean isOlderThanAllOthers(DataDirectory data) {

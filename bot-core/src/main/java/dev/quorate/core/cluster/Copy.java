@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.HistoryBreak.Timeline;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,16 +32,6 @@ public record Copy(
             Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
         return new Copy(
                 source, cluster, extent, end, lineage, Timeline.UNKNOWN, DataPresence.ofDatabase(extent.revision()));
-    }
-
-    /// On which side of an open [HistoryBreak] a copy is.
-    public enum Timeline {
-        /// It has writes that the cluster has lost.
-        LOST,
-        /// It is of the history that the cluster has served since.
-        CURRENT,
-        /// No break is open, or the copy cannot be placed.
-        UNKNOWN
     }
 
     /// What the copy was read from, which decides the numbers that can be trusted.
@@ -79,17 +70,17 @@ public record Copy(
 
     public static Optional<Copy> of(HostView.DataDirectory data, Lineage lineage) {
         var source = data.end().isPresent() ? Source.LOG : Source.DATABASE;
-        var cluster = data.wal().map(HostView.WalIdentity::cluster);
+        var cluster = data.wal().map(WalIdentity::cluster);
         return DataExtent.of(data)
                 .map(extent -> Copy.unplaced(source, cluster, extent, data.end(), lineage)
-                        .withPresence(DataPresence.of(data))
+                        .withPresence(data.presence())
                         .placed(open -> open.locate(data)));
     }
 
     public static Copy of(EndpointView.Status status, Lineage lineage) {
         var cluster = Optional.of(status.clusterId());
         return Copy.unplaced(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage)
-                .withPresence(DataPresence.of(status))
+                .withPresence(status.presence())
                 .placed(open -> open.locate(status));
     }
 
@@ -102,7 +93,7 @@ public record Copy(
         var source = committed > 0 ? Source.STATUS : Source.REVISION;
         var extent = new DataExtent(health.revision(), health.revision(), 0, committed);
         return Copy.unplaced(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage())
-                .withPresence(DataPresence.of(health, seen))
+                .withPresence(health.presence(seen))
                 .placed(_ -> Timeline.CURRENT);
     }
 

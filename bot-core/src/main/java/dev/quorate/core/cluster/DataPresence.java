@@ -1,7 +1,5 @@
 package dev.quorate.core.cluster;
 
-import java.util.stream.Stream;
-
 /// Whether clients have ever written to a copy of the data. A revision of 1 does not answer that, because the v2 API
 /// writes to a store of its own. Where two cases apply, the later one counts.
 public enum DataPresence {
@@ -20,26 +18,6 @@ public enum DataPresence {
     /// For what a member reports. The revision of etcd 2 also counts changes of the member list.
     public static DataPresence of(long revision, V2Store v2) {
         return v2.isOnlyStore() ? v2.presence() : ofDatabase(revision).or(v2.presence());
-    }
-
-    public static DataPresence of(EndpointView.Status status) {
-        return of(status.revision(), status.v2());
-    }
-
-    /// For what the quorum serves.
-    public static DataPresence of(ClusterHealth.Clear health, ClusterState seen) {
-        return seen.servingEndpoints().stream()
-                .map(view -> of(health.revision(), view.status().v2()))
-                .reduce(DataPresence::or)
-                .orElse(ofDatabase(health.revision()));
-    }
-
-    /// For a member's files, as far as they were read.
-    public static DataPresence of(HostView.DataDirectory data) {
-        var stored = data.database().map(database -> ofDatabase(database.revision()));
-        return Stream.concat(stored.stream(), data.v2().map(V2Writes::presence).stream())
-                .reduce(DataPresence::or)
-                .orElse(UNKNOWN);
     }
 
     public boolean hasData() {

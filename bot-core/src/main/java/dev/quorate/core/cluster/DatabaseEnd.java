@@ -42,7 +42,7 @@ public record DatabaseEnd(
         List<StoredMembers.One> members,
         List<StoredChange> oldest,
         boolean compacted,
-        Optional<HostView.WalIdentity> owner,
+        Optional<WalIdentity> owner,
         boolean lacksLogin)
         implements DatabaseEndBuilder.With {
 
@@ -82,7 +82,7 @@ public record DatabaseEnd(
                         .collect(Collectors.toSet()));
     }
 
-    public DatabaseEnd ownedBy(HostView.WalIdentity found) {
+    public DatabaseEnd ownedBy(WalIdentity found) {
         return withOwner(Optional.of(found));
     }
 

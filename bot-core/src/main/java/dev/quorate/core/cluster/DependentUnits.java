@@ -50,10 +50,6 @@ public record DependentUnits(List<Unit> units, boolean complete) {
         }
     }
 
-    public static DependentUnits findOnHost(Address host, ClusterState seen) {
-        return seen.facts(host).map(HostView.Facts::dependents).orElse(NONE);
-    }
-
     public Optional<Unit> findUnit(String name) {
         return units.stream().filter(unit -> unit.name().equals(name)).findFirst();
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -64,8 +65,8 @@ public enum Distribution {
     }
 
     /// One host is enough to identify the distribution for all, including those that are down.
-    public static Optional<Distribution> detect(ClusterState seen) {
-        return seen.hosts().stream()
+    public static Optional<Distribution> detect(List<HostView> hosts) {
+        return hosts.stream()
                 .flatMap(host -> host.seen().stream())
                 .flatMap(facts -> facts.owner() instanceof HostView.Foreign(var name, _)
                         ? named(name).stream()

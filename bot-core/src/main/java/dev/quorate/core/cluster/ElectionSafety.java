@@ -104,7 +104,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// Returns another host on which etcd is started as the same member.
-    Optional<Address> findDuplicateMember(HostView.WalIdentity wal) {
+    Optional<Address> findDuplicateMember(WalIdentity wal) {
         return relevantHosts()
                 .filter(host -> !host.equals(start.host())
                         && isStarted(host)
@@ -118,17 +118,17 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             return true;
         }
         var answer = data.wal().flatMap(wal -> seen.answeringAs(wal.member()));
-        var presence = DataPresence.of(data) == DataPresence.UNKNOWN
-                ? answer.map(view -> DataPresence.of(view.status())).orElse(DataPresence.UNKNOWN)
-                : DataPresence.of(data);
+        var presence = data.presence() == DataPresence.UNKNOWN
+                ? answer.map(view -> view.status().presence()).orElse(DataPresence.UNKNOWN)
+                : data.presence();
         return presence.isEmpty() && isClusterNonEmpty();
     }
 
     /// A member that the list has as unstarted has acknowledged nothing.
     private boolean isNewlyRestored(DataDirectory data) {
-        var id = data.wal().map(HostView.WalIdentity::member);
-        return DataPresence.of(data).hasData()
-                && seen.lastMemberList().stream()
+        var id = data.wal().map(WalIdentity::member);
+        return data.presence().hasData()
+                && TrustedMemberList.of(seen).members().stream()
                         .anyMatch(member -> !member.started() && id.equals(Optional.of(member.id())));
     }
 
@@ -335,8 +335,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         return seen.addresses().stream()
                 .filter(host -> host.equals(start.host())
                         || (!start.givenUp().contains(host)
-                                && !seen.holdsForeignRestore(host)
-                                && (isRejoin() || !seen.isRetired(host))));
+                                && !new RestoredData(seen).holdsForeignRestore(host)
+                                && (isRejoin() || !new RetiredHosts(seen).isRetired(host))));
     }
 
     private boolean isClusterNonEmpty() {
@@ -394,6 +394,6 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     /// A plan that was made without a member list has counted the endpoints, and some of those may be former members.
     private int voterCount() {
-        return Math.min(start.voters(), seen.voterHosts().size());
+        return Math.min(start.voters(), TrustedMemberList.voterHosts(seen).size());
     }
 }

@@ -76,7 +76,11 @@ public sealed interface EndpointView {
             boolean learner,
             long revision,
             V2Store v2)
-            implements EndpointViewStatusBuilder.With {}
+            implements EndpointViewStatusBuilder.With {
+        public DataPresence presence() {
+            return DataPresence.of(revision, v2);
+        }
+    }
 
     /// What was read right after a linearizable read on the same endpoint.
     sealed interface Reading {}

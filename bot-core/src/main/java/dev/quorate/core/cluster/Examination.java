@@ -78,4 +78,14 @@ public record Examination(
     public List<LogLine> log(Address host) {
         return of(host).map(HostExam::log).orElse(List.of());
     }
+
+    /// Whether another member is connected to this one; empty if none tells. etcd lists only the peers that it has met
+    /// since
+    /// its start.
+    public Optional<Boolean> hasActivePeers(Member member) {
+        return latestSamples()
+                .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
+                .map(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0)
+                .reduce(Boolean::logicalOr);
+    }
 }

@@ -1,8 +1,6 @@
 package dev.quorate.core.cluster;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +48,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
     }
 
     public static Fingerprint of(ClusterState state) {
-        var facts = describe(state.health());
+        var facts = describe(ClusterHealth.of(state));
         state.hosts().forEach(host -> addHost(state, host, facts));
         return new Fingerprint(facts);
     }
@@ -137,11 +135,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         var text = new StringBuilder();
         facts.forEach((key, value) ->
                 text.append(key).append('=').append(value.replace("\n", "\\n")).append('\n'));
-        return sha256(text.toString());
-    }
-
-    public static String sha256(String text) {
-        return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return Sha256.of(text.toString());
     }
 
     private static void addCluster(ClusterHealth.Clear clear, TreeMap<String, String> facts) {
@@ -223,7 +217,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         unit.configFile()
                 .ifPresent(file ->
                         text.append('\n').append(file.path()).append('\n').append(file.text()));
-        return sha256(text.toString());
+        return Sha256.of(text.toString());
     }
 
     /// Stored runs are compared with the hash of this text, so it must not change.

@@ -1,6 +1,5 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.cluster.Copy.Timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -69,27 +68,6 @@ public record HistoryBreak(
         return !latest.equals(found.at());
     }
 
-    /// Whether the cluster was seen to have all that this restore has of the lost history. Under an earlier id, what
-    /// goes beyond the source of the last restore was given up.
-    public boolean isShared(RestoreReach reach, ClusterState seen) {
-        var id = reach.snapshot().provenance().cluster().orElse(lost.cluster());
-        if (id.equals(lost.cluster()) || includes(reach, seen)) {
-            return reach.revision() <= fork.lastShared();
-        }
-        var source = seen.lineage().snapshots().restored().flatMap(seen.catalog()::findByName);
-        return seen.lineage().supersedes(lost.cluster(), id)
-                && source.filter(one -> one.revision() <= fork.lastShared()).isPresent();
-    }
-
-    /// Whether this restore leads to a moment of the lost history, also to one from before a change of its id.
-    public boolean includes(RestoreReach reach, ClusterState seen) {
-        return reach.snapshot()
-                .provenance()
-                .cluster()
-                .filter(id -> KeyLoss.isInHistoryOf(lost.cluster(), id, reach.revision(), seen))
-                .isPresent();
-    }
-
     Timeline locate(Snapshot snapshot, Lineage lineage) {
         if (snapshot.isOfAnotherTool()) {
             return Timeline.UNKNOWN;
@@ -120,7 +98,7 @@ public record HistoryBreak(
     Timeline locate(HostView.DataDirectory data) {
         var wal = data.wal().orElse(null);
         var stored = data.database();
-        if (wal == null || (stored.isEmpty() && DataPresence.of(data) == DataPresence.UNKNOWN)) {
+        if (wal == null || (stored.isEmpty() && data.presence() == DataPresence.UNKNOWN)) {
             return Timeline.UNKNOWN;
         }
         if (!lost.cluster().equals(found.cluster()) && wal.cluster().equals(found.cluster())) {
@@ -159,7 +137,7 @@ public record HistoryBreak(
     /// the loss.
     private boolean hasLostV2Writes(HostView.DataDirectory data) {
         var firstLost = found.index() == 0 ? lost.index() : Math.min(lost.index(), found.index() + 1);
-        return DataPresence.of(data) == DataPresence.V2_KEYS
+        return data.presence() == DataPresence.V2_KEYS
                 && firstLost > 0
                 && data.end().filter(end -> end.index() >= firstLost).isPresent();
     }
@@ -204,5 +182,15 @@ public record HistoryBreak(
     /// A copy from before the break may end before the histories part. The cluster then has all of it.
     private Timeline locateEarlier(long revision) {
         return revision >= fork.firstLost() ? Timeline.LOST : Timeline.UNKNOWN;
+    }
+
+    /// On which side of an open [HistoryBreak] a copy is.
+    public enum Timeline {
+        /// It has writes that the cluster has lost.
+        LOST,
+        /// It is of the history that the cluster has served since.
+        CURRENT,
+        /// No break is open, or the copy cannot be placed.
+        UNKNOWN
     }
 }

@@ -134,6 +134,6 @@ public record HostCertificates(
             var signatures = file.chain().map(CertificateChain::joinSignatures).orElse("");
             return signatures + " " + file.keyFault().isEmpty();
         });
-        return Fingerprint.sha256(lines.collect(Collectors.joining("\n")));
+        return Sha256.of(lines.collect(Collectors.joining("\n")));
     }
 }

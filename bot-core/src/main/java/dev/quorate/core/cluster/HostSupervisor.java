@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +16,6 @@ public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, S
 
     /// The commands after which the next start sees edited settings.
     List<String> reloadCommands();
-
-    /// Continues the advice to edit the settings of a running etcd with what makes etcd use them.
-    Cure adviseApplying(String edit, StopAdvice stop);
 
     /// The container of docker or podman that the unit's own command runs. It may have a network of its own.
     Optional<Container> unitContainer();

@@ -428,14 +428,14 @@ public sealed interface HostView {
         public boolean tellsWhoItIs() {
             return wal.isPresent() || hasProxy();
         }
-    }
 
-    /// The member and cluster that a WAL belongs to, from the first record after its checksum.
-    record WalIdentity(MemberId member, ClusterId cluster) {}
-
-    /// The unit that owns etcd here, if the host was reached and a unit does.
-    default Optional<UnitFacts> unit() {
-        return seen().flatMap(facts -> facts.owner() instanceof Unit(var unit) ? Optional.of(unit) : Optional.empty());
+        /// Whether these files have data, as far as they were read.
+        public DataPresence presence() {
+            var stored = database().map(end -> DataPresence.ofDatabase(end.revision()));
+            return Stream.concat(stored.stream(), v2().map(V2Writes::presence).stream())
+                    .reduce(DataPresence::or)
+                    .orElse(DataPresence.UNKNOWN);
+        }
     }
 
     /// Empty unless the host is a pod of a StatefulSet, and Kubernetes has told about it.
@@ -464,6 +464,11 @@ public sealed interface HostView {
                 .or(() -> unit().filter(unit -> unit.container().isPresent())
                         .map(unit -> unit.onHost("ETCD_DATA_DIR").orElse("")))
                 .or(() -> data().map(DataDirectory::path));
+    }
+
+    /// The unit that owns etcd here, if the host was reached and a unit does.
+    default Optional<UnitFacts> unit() {
+        return seen().flatMap(facts -> facts.owner() instanceof Unit(var unit) ? Optional.of(unit) : Optional.empty());
     }
 
     /// Whose write-ahead log the data directory holds.

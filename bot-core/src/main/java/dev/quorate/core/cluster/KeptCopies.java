@@ -45,8 +45,10 @@ public record KeptCopies(ClusterState seen) {
     public List<RestoreReach> restores() {
         var spans = new HashSet<ChangeLogState.Span>();
         var found = new ArrayList<RestoreReach>();
-        for (var snapshot :
-                seen.catalog().undamaged().filter(one -> !one.isReplayed()).toList()) {
+        for (var snapshot : SnapshotCatalog.of(seen)
+                .undamaged()
+                .filter(one -> !one.isReplayed())
+                .toList()) {
             var isNewest = seen.schedule()
                     .changeLog()
                     .findSpanOf(snapshot)
@@ -63,7 +65,7 @@ public record KeptCopies(ClusterState seen) {
 
     /// The newest snapshot that certainly has writes which the cluster has lost in an open break.
     public Optional<Snapshot> findSnapshotOfLostData() {
-        return seen.catalog().findOfLostHistory();
+        return SnapshotCatalog.of(seen).findOfLostHistory();
     }
 
     /// Lists each set-aside directory with its host.
@@ -112,14 +114,15 @@ public record KeptCopies(ClusterState seen) {
         return seen.aside().stream()
                 .filter(aside -> aside.suffix().startsWith(PLAN_MARKER))
                 .filter(aside -> isOfThisHistory(aside)
-                        || (!isSettled(aside) && Copy.of(aside, seen.lineage()).timeline() == Copy.Timeline.LOST));
+                        || (!isSettled(aside)
+                                && Copy.of(aside, seen.lineage()).timeline() == HistoryBreak.Timeline.LOST));
     }
 
     /// A restore that never served has added nothing. But after a loss, what it has set aside may be the emptied
     /// cluster's data.
     private boolean hasNoDataOfItsOwn(Address host) {
         return seen.host(host).flatMap(Lineage::logOn).isEmpty()
-                || (seen.holdsUnusedRestore(host)
+                || (new RestoredData(seen).holdsUnusedRestore(host)
                         && seen.lineage().continuity().openBreak().isEmpty());
     }
 

@@ -24,7 +24,7 @@ public record KeyLoss(
 
     /// A cluster whose revision went back, or that lacks a stopped member's data, has lost its keys in another way.
     public static List<KeyLoss> listIn(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         var losses = history(seen)
@@ -77,7 +77,7 @@ public record KeyLoss(
     static Optional<Snapshot> findBeforeReportedDeletion(ClusterId cluster, ClusterState seen) {
         var settled = seen.lineage().snapshots().settled().orElse(Instant.MIN);
         return findReported(cluster, at -> at.plus(MAX_NEWS_AGE).isAfter(seen.at()) && !at.isBefore(settled), seen)
-                .flatMap(fall -> seen.catalog()
+                .flatMap(fall -> SnapshotCatalog.of(seen)
                         .undamaged()
                         .filter(one -> !one.isReplayed() && mayBeOfCluster(one, cluster))
                         .filter(one -> one.revision() <= fall.before().revision())
@@ -135,7 +135,7 @@ public record KeyLoss(
 
     private static Optional<Snapshot> findRestoreSource(ClusterId cluster, ClusterState seen) {
         return seen.lineage().current().equals(Optional.of(cluster))
-                ? seen.lineage().snapshots().restored().flatMap(seen.catalog()::findByName)
+                ? seen.lineage().snapshots().restored().flatMap(SnapshotCatalog.of(seen)::findByName)
                 : Optional.empty();
     }
 
@@ -143,7 +143,7 @@ public record KeyLoss(
     static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterId cluster) {
         var restoredAt = findRestoreSource(cluster, seen).map(Snapshot::at).orElse(Instant.MIN);
         var trail = seen.lineage().trail();
-        return seen.catalog()
+        return SnapshotCatalog.of(seen)
                 .undamaged()
                 .filter(one -> mayBeOfCluster(one, cluster)
                         || (!one.isOfAnotherTool()
@@ -174,7 +174,8 @@ public record KeyLoss(
         return listOwnSnapshots(seen, health.id())
                 .filter(one -> one.revision() >= revision && mayBeOfCluster(one, health.id()) && !one.isReplayed())
                 .reduce((_, older) -> older)
-                .filter(one -> one.revision() > revision && seen.catalog().isOnDisk(one))
+                .filter(one ->
+                        one.revision() > revision && SnapshotCatalog.of(seen).isOnDisk(one))
                 .filter(one -> one.provenance().hash().stream().allMatch(hash -> hash.compactRevision() <= revision));
     }
 
@@ -220,7 +221,7 @@ public record KeyLoss(
     public Optional<Snapshot> snapshot() {
         return listOwnSnapshots(seen, health.id())
                 .filter(one -> one.revision() <= before().revision())
-                .map(seen.catalog()::findBeforeFirstLoss)
+                .map(SnapshotCatalog.of(seen)::findBeforeFirstLoss)
                 .filter(this::mayHaveLostKeys)
                 .findFirst();
     }

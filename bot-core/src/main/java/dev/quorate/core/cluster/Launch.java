@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.settings.ExecStartArguments;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,8 +35,8 @@ public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfi
     }
 
     /// Returns what all members that were read have in common. Empty if none was read, or if their kinds differ.
-    public static Optional<Launch> sharedIn(ClusterState seen) {
-        var all = seen.exam().endpoints().values().stream()
+    public static Optional<Launch> sharedBy(Collection<Vitals> members) {
+        var all = members.stream()
                 .flatMap(vitals -> vitals.launch().stream())
                 .distinct()
                 .toList();

@@ -1,6 +1,5 @@
 package dev.quorate.core.cluster;
 
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -106,8 +105,8 @@ public record Lineage(
 
     /// Adds the ids that the static lists of its hosts give. The audit record need not have them: the list may have
     /// been rewritten, or the cluster restored before the bot first saw it.
-    public Lineage withFoundersIn(ClusterState seen) {
-        var founded = seen.hosts().stream()
+    public Lineage withFoundersIn(List<HostView> hosts) {
+        var founded = hosts.stream()
                 .filter(host -> logOn(host).filter(this::knows).isPresent())
                 .flatMap(host -> foundedBy(host).stream())
                 .filter(id -> !knows(id))
@@ -145,7 +144,7 @@ public record Lineage(
 
     /// The cluster whose log lies on this host.
     public static Optional<ClusterId> logOn(HostView host) {
-        return host.wal().map(HostView.WalIdentity::cluster);
+        return host.wal().map(WalIdentity::cluster);
     }
 
     /// The cluster that this host would bootstrap if its disk were empty.
@@ -154,20 +153,10 @@ public record Lineage(
     }
 
     /// Whether a host's static list gives this id. Such a member was not added: it is listed since the cluster began.
-    public static boolean isFounder(MemberId member, ClusterState seen) {
-        return seen.hosts().stream()
+    public static boolean isFounder(MemberId member, List<HostView> hosts) {
+        return hosts.stream()
                 .flatMap(host -> genesisOf(host).stream())
                 .anyMatch(genesis -> genesis.memberIds().containsValue(member));
-    }
-
-    /// Whether the data on this host is a founder's, and was created after this time.
-    public static boolean isFoundedAfter(Instant time, Address host, ClusterState seen) {
-        return seen.data(host)
-                        .flatMap(HostView.DataDirectory::times)
-                        .flatMap(DataTimes::born)
-                        .filter(time::isBefore)
-                        .isPresent()
-                && seen.wal(host).filter(log -> isFounder(log.member(), seen)).isPresent();
     }
 
     private static Optional<Genesis> genesisOf(HostView host) {

@@ -36,7 +36,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
 
     /// Whether Kubernetes keeps its data in this cluster; empty if nothing has told.
     public static Optional<Boolean> servesKubernetes(ClusterState seen) {
-        return StaticPod.isOnAnyHost(seen)
+        return StaticPod.isOnAnyHost(seen.hosts())
                 ? Optional.of(true)
                 : seen.exam().endpoints().values().stream()
                         .flatMap(vitals -> vitals.contents().kubernetes().stream())
@@ -161,7 +161,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
                     case HostView.Pod _, HostView.Nobody _ -> false;
                 })
                 .orElseGet(() -> servesKubernetes(seen).orElse(false));
-        return Distribution.detect(seen)
+        return Distribution.detect(seen.hosts())
                 .or(() -> seen.exam().manager())
                 .flatMap(PauseLimit::of)
                 .or(() -> Optional.of(PauseLimit.KUBEADM).filter(_ -> hasKubelet))

@@ -78,7 +78,7 @@ record MemberLocator(List<EndpointView> views, List<Member> members, Examination
 
     /// A member to which its peers are connected may just have no endpoint.
     private boolean mayBeDown(Member absent) {
-        return !BlockedMember.hasActivePeers(exam, absent).orElse(false);
+        return !exam.hasActivePeers(absent).orElse(false);
     }
 
     /// Returns the silent endpoints that belong to the absent members, if it is only unknown which to which.

@@ -37,7 +37,8 @@ public record MemberQuota(long bytes, Source source) {
     /// Returns the smallest quota that is known of the other members.
     public static Optional<Long> smallestOfOthers(Address host, ClusterState seen, Set<Address> stopped) {
         return Stream.concat(
-                        seen.voterHosts().stream(), seen.answered().stream().map(seen::nameOf))
+                        TrustedMemberList.voterHosts(seen).stream(),
+                        seen.answered().stream().map(seen::nameOf))
                 .filter(other -> !other.equals(host) && !stopped.contains(other))
                 .flatMap(other -> readFromSettings(other, seen).or(() -> readFromMetrics(other, seen)).stream())
                 .min(Long::compare);

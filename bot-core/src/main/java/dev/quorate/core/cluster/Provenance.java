@@ -82,8 +82,8 @@ public record Provenance(
 
         /// Numbers follow the clock where they can, so a folder that was put back from a backup repeats none.
         public static Sequence next(List<Snapshot> files, Instant now, String sha256) {
-            var series = findSeries(files)
-                    .orElseGet(() -> Fingerprint.sha256(now + sha256).substring(0, NAME_LENGTH));
+            var series =
+                    findSeries(files).orElseGet(() -> Sha256.of(now + sha256).substring(0, NAME_LENGTH));
             var last = files.stream().mapToLong(Snapshot::sequenceNumber).max().orElse(0);
             return new Sequence(series, Math.max(last + 1, now.toEpochMilli()));
         }

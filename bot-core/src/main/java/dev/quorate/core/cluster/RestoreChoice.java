@@ -17,11 +17,9 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
 
     /// Empty if there is nothing to restore.
     public static Optional<RestoreChoice> of(ClusterState seen) {
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         var newest = catalog.latest()
-                .map(one -> seen.schedule()
-                        .changeLog()
-                        .findLatestSpan(catalog, seen.lineage())
+                .map(one -> catalog.findLatestSpan(seen.schedule().changeLog(), seen.lineage())
                         .map(span -> RestoreReach.toEndOf(span, one, seen))
                         .orElseGet(() -> RestoreReach.withoutLog(one)));
         return catalog.bestToRestore().map(snapshot -> {
@@ -41,7 +39,7 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
         if (newest.isEmpty()) {
             return RestoreReach.of(snapshot, seen);
         }
-        var beforeDeletion = seen.health() instanceof ClusterHealth.Clear
+        var beforeDeletion = ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? KeyLoss.in(seen).filter(KeyLoss::isNews).flatMap(RestoreReach::before)
                 : snapshot.provenance()
                         .cluster()
@@ -52,7 +50,7 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
     }
 
     private static boolean isClearlyBetter(RestoreReach best, RestoreReach other, ClusterState seen) {
-        return best.toCopy(seen.lineage()).timeline() == Copy.Timeline.LOST
+        return best.toCopy(seen.lineage()).timeline() == HistoryBreak.Timeline.LOST
                 && best.revision() > other.revision()
                 && !best.endsAtDeletion()
                 && best.snapshot().provenance().keysLost().isEmpty()
@@ -67,14 +65,14 @@ public record RestoreChoice(RestoreReach best, Optional<RestoreReach> afterLoss,
     /// `restore keys` can follow it. It is empty if `best` stops at no deletion, if the later state is of no use,
     /// or if the cluster serves that state.
     public Optional<RestoreReach> findBeyondDeletion(ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && seen.lineage().continuity().openBreak().isEmpty()) {
             return Optional.empty();
         }
         var log = seen.schedule().changeLog();
-        return seen.catalog()
+        return SnapshotCatalog.of(seen)
                 .bestAcrossDeletions()
-                .flatMap(one -> seen.catalog().latest().equals(Optional.of(one))
+                .flatMap(one -> SnapshotCatalog.of(seen).latest().equals(Optional.of(one))
                         ? afterLoss
                         : Optional.of(log.findSpanOf(one)
                                 .map(span -> RestoreReach.toEndOf(span, one, seen))

@@ -116,7 +116,7 @@ public record RestoreReach(
     public static Optional<KeyFall> findCountedFall(Snapshot snapshot, ClusterState seen) {
         var log = seen.schedule().changeLog();
         var span = log.findSpanOf(snapshot);
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         var intended = new IntendedDeletions(seen.lineage());
         var later = catalog.all().reversed().stream()
                 .map(intended::subtractFrom)
@@ -173,5 +173,27 @@ public record RestoreReach(
         return usesLog()
                 ? "My change log can restore the data up to " + describe() + "."
                 : "My newest good snapshot is from " + Utc.day(snapshot.at()) + ".";
+    }
+
+    /// Whether the cluster was seen to have all that this restore has of the lost history. Under an earlier id, what
+    /// goes beyond the source of the last restore was given up.
+    public boolean isSharedAfter(HistoryBreak broken, ClusterState seen) {
+        var id = snapshot().provenance().cluster().orElse(broken.lost().cluster());
+        if (id.equals(broken.lost().cluster()) || isInHistoryLostAt(broken, seen)) {
+            return revision() <= broken.fork().lastShared();
+        }
+        var source = seen.lineage().snapshots().restored().flatMap(SnapshotCatalog.of(seen)::findByName);
+        return seen.lineage().supersedes(broken.lost().cluster(), id)
+                && source.filter(one -> one.revision() <= broken.fork().lastShared())
+                        .isPresent();
+    }
+
+    /// Whether this restore leads to a moment of the lost history, also to one from before a change of its id.
+    public boolean isInHistoryLostAt(HistoryBreak broken, ClusterState seen) {
+        return snapshot()
+                .provenance()
+                .cluster()
+                .filter(id -> KeyLoss.isInHistoryOf(broken.lost().cluster(), id, revision(), seen))
+                .isPresent();
     }
 }

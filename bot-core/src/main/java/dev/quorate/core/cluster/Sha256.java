@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -30,5 +31,9 @@ public final class Sha256 {
     /// Completes and resets the digest, and returns it as `sha256sum` prints it.
     public static String toHex(MessageDigest digest) {
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    public static String of(String text) {
+        return HexFormat.of().formatHex(newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

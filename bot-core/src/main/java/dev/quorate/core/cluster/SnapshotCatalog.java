@@ -90,7 +90,7 @@ public final class SnapshotCatalog {
                 .max(Instant::compareTo)
                 .orElse(Instant.MIN);
         var lastBeforeBreak = ordered.stream()
-                .filter(one -> isTrustworthy(one) && Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
+                .filter(one -> isTrustworthy(one) && Copy.of(one, lineage).timeline() == HistoryBreak.Timeline.LOST)
                 .findFirst();
         all = ordered.stream()
                 .map(losses::withHold)
@@ -327,7 +327,7 @@ public final class SnapshotCatalog {
     }
 
     private Optional<Snapshot> findBeforeLoss(Snapshot one, Predicate<Snapshot> counts) {
-        var acrossBreak = Copy.of(one, lineage).timeline() == Copy.Timeline.CURRENT
+        var acrossBreak = Copy.of(one, lineage).timeline() == HistoryBreak.Timeline.CURRENT
                 ? findOfLostHistory()
                 : Optional.<Snapshot>empty();
         return acrossBreak
@@ -338,7 +338,7 @@ public final class SnapshotCatalog {
     /// Returns the newest snapshot that has writes which the cluster has lost in an open break.
     public Optional<Snapshot> findOfLostHistory() {
         return undamaged()
-                .filter(one -> !isOnlyPreviewed(one) && Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
+                .filter(one -> !isOnlyPreviewed(one) && Copy.of(one, lineage).timeline() == HistoryBreak.Timeline.LOST)
                 .findFirst();
     }
 
@@ -493,5 +493,29 @@ public final class SnapshotCatalog {
 
     private int positionOf(Snapshot one) {
         return positions.getOrDefault(one.fileName(), -1);
+    }
+
+    /// Returns the span with the newest data. People have given up the rest of one that a restore has replaced.
+    public Optional<ChangeLogState.Span> findLatestSpan(ChangeLogState log, Lineage lineage) {
+        return latest().flatMap(log::findSpanOf)
+                .filter(span -> lineage.current()
+                        .filter(now -> lineage.supersedes(now, span.cluster()))
+                        .isEmpty());
+    }
+
+    /// The snapshot that `latest` means, of those on the bot's disk.
+    public Optional<Snapshot> latestToRestore() {
+        return latestOnDisk()
+                .map(newest -> bestToRestore().filter(this::isOnDisk).orElse(newest));
+    }
+
+    public static SnapshotCatalog of(ClusterState seen) {
+        var offSite = seen.schedule().offSite();
+        var changeLog = seen.schedule().changeLog();
+        var files = SnapshotList.of(seen.snapshots());
+        return files.remember(
+                SnapshotCatalog.class,
+                List.of(offSite, changeLog, seen.lineage(), seen.at()),
+                () -> new SnapshotCatalog(files, offSite, changeLog, seen.lineage(), seen.at()));
     }
 }

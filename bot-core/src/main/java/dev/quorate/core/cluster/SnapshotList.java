@@ -1,10 +1,10 @@
 package dev.quorate.core.cluster;
 
-import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.function.Supplier;
 
 /// The snapshots of an observation, which remember their last catalog. One answer asks for that hundreds of times, of
 /// many copies of the observation.
@@ -12,7 +12,7 @@ final class SnapshotList extends AbstractList<Snapshot> implements RandomAccess 
     private final List<Snapshot> files;
     private volatile Optional<Made> last = Optional.empty();
 
-    private record Made(List<Object> inputs, SnapshotCatalog catalog) {}
+    private record Made(List<Object> inputs, Object result) {}
 
     private SnapshotList(List<Snapshot> files) {
         this.files = List.copyOf(files);
@@ -22,13 +22,11 @@ final class SnapshotList extends AbstractList<Snapshot> implements RandomAccess 
         return files instanceof SnapshotList same ? same : new SnapshotList(files);
     }
 
-    SnapshotCatalog toCatalog(SnapshotScheduleState schedule, Lineage lineage, Instant now) {
-        var inputs = List.<Object>of(schedule.offSite(), schedule.changeLog(), lineage, now);
-        var made = last.filter(one -> one.inputs().equals(inputs))
-                .orElseGet(() -> new Made(
-                        inputs, new SnapshotCatalog(files, schedule.offSite(), schedule.changeLog(), lineage, now)));
+    /// Returns the last result if it was made from the same `inputs`.
+    <T> T remember(Class<T> type, List<Object> inputs, Supplier<T> compute) {
+        var made = last.filter(one -> one.inputs().equals(inputs)).orElseGet(() -> new Made(inputs, compute.get()));
         last = Optional.of(made);
-        return made.catalog();
+        return type.cast(made.result());
     }
 
     @Override

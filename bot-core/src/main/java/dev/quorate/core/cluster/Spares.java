@@ -18,7 +18,7 @@ public final class Spares {
 
     /// Also returns the hosts that have left the cluster, and could join it again.
     public static List<Address> withRetired(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         Predicate<HostView.UnitFacts> staysDown =
@@ -29,5 +29,20 @@ public final class Spares {
                 .map(HostView::address)
                 .filter(host -> health.members().stream().noneMatch(member -> member.isAt(host)))
                 .toList();
+    }
+
+    /// Takes the name from the host's settings. If they have none that is free, the address is the name.
+    public static BotCommand commandToAdd(Address host, ClusterState seen) {
+        var name = seen.unit(host)
+                .flatMap(unit -> unit.setting("ETCD_NAME"))
+                .filter(Address::isValid)
+                .filter(own -> !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)
+                        || clear.members().stream()
+                                .noneMatch(member -> member.name().equals(own) && !member.isAt(host)));
+        return BotCommand.add(name.orElse(host.value()), host);
+    }
+
+    public static BotCommand commandToAdd(List<Address> hosts, ClusterState seen) {
+        return hosts.size() == 1 ? commandToAdd(hosts.getFirst(), seen) : BotCommand.add(hosts);
     }
 }

@@ -74,7 +74,7 @@ public record SplitBrain(List<Side> sides) {
     }
 
     public static Optional<SplitBrain> detect(ClusterState seen) {
-        var groups = switch (seen.health()) {
+        var groups = switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Blind _ -> isAnyAccessDenied(seen) ? List.<Side>of() : groupByCluster(seen);
             case ClusterHealth.Clear health -> groupByData(seen, health);
             case ClusterHealth.NoQuorum _ -> findSingleMemberSides(seen);
@@ -89,7 +89,7 @@ public record SplitBrain(List<Side> sides) {
                 side -> side.ownKeys(seen).map(OwnKeys::missing).orElse(0L);
         return Copy.furthestFirst(sides, Side::copy).stream()
                 .sorted(Comparator.comparing((Side side) -> side.copy()
-                                .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
+                                .filter(copy -> copy.timeline() == HistoryBreak.Timeline.LOST)
                                 .isEmpty())
                         .thenComparing(side ->
                                 side.ownKeys(seen).filter(OwnKeys::hasLostWrite).isEmpty())
@@ -179,7 +179,9 @@ public record SplitBrain(List<Side> sides) {
         var sides = new ArrayList<Side>();
         for (var host : seen.addresses()) {
             var wal = seen.wal(host);
-            if (wal.isPresent() && !seen.seemsRetired(host) && !seen.isRetiredByPlan(host)) {
+            if (wal.isPresent()
+                    && !new RetiredHosts(seen).seemsRetired(host)
+                    && !new RetiredHosts(seen).isRetiredByPlan(host)) {
                 var listed = seen.database(host).map(DatabaseEnd::members).orElse(List.of());
                 if (listed.size() != 1
                         || !listed.getFirst().id().equals(wal.get().member())) {
@@ -197,7 +199,10 @@ public record SplitBrain(List<Side> sides) {
         for (var host : seen.addresses()) {
             var wal = seen.wal(host);
             var isPlaced = groups.stream().anyMatch(group -> group.hosts().contains(host));
-            if (isPlaced || seen.seemsRetired(host) || seen.isRetiredByPlan(host) || wal.isEmpty()) {
+            if (isPlaced
+                    || new RetiredHosts(seen).seemsRetired(host)
+                    || new RetiredHosts(seen).isRetiredByPlan(host)
+                    || wal.isEmpty()) {
                 continue;
             }
             var missing = all.stream()
@@ -214,7 +219,7 @@ public record SplitBrain(List<Side> sides) {
         return all;
     }
 
-    private static boolean listsSilentMember(Side side, HostView.WalIdentity wal) {
+    private static boolean listsSilentMember(Side side, WalIdentity wal) {
         return side.members().stream().anyMatch(member -> member.id().equals(wal.member()))
                 && side.answers().stream()
                         .allMatch(view -> view.status().clusterId().equals(wal.cluster())

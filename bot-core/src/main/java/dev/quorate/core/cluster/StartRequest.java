@@ -77,11 +77,14 @@ public record StartRequest(
 
     /// A start from the member's own data, for whoever has no plan.
     public static StartRequest toRejoin(Address host, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             return toRejoin(host, health.id(), health.voters().size());
         }
 
-        return toRejoin(host, seen.lineage().current(), seen.voterHosts().size());
+        return toRejoin(
+                host,
+                seen.lineage().current(),
+                TrustedMemberList.voterHosts(seen).size());
     }
 
     /// The first start of a member that is listed already.

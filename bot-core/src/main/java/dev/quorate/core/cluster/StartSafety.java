@@ -94,8 +94,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         });
     }
 
-    private boolean servesAlone(HostView.WalIdentity wal) {
-        return seen.health() instanceof ClusterHealth.Clear health
+    private boolean servesAlone(WalIdentity wal) {
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.members().size() == 1
                 && health.member(wal.member()).isPresent()
                 && seen.isServingAt(host());
@@ -103,7 +103,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     /// Whether the member that was added has run as a voter since, and has lost its data again.
     private boolean hasRunAsVoter() {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.voters().stream()
                         .anyMatch(member -> member.isAt(host()) && member.started() && !health.healthy(member));
     }
@@ -111,7 +111,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     /// A new member takes its id from whichever peer answers first. Without a quorum that may be a peer with old data,
     /// in whose list the host is still a voter.
     public Optional<StartVerdict> checkListedAsNew() {
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return Optional.empty();
         }
         var unheard = seen.addresses().stream()
@@ -139,7 +139,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     /// An old list must have the same peer URLs, or etcd refuses it. So even under an old id, the host could form no
     /// majority with these few peers. A learner is not needed for the quorum, and waits.
     private boolean isOutnumberedAsVoter(long unheard) {
-        var voters = seen.lastMemberList().stream().filter(Member::voter).toList();
+        var voters = TrustedMemberList.of(seen).members().stream()
+                .filter(Member::voter)
+                .toList();
         return voters.stream().anyMatch(member -> member.isAt(host())) && 2 * (unheard + 1) <= voters.size();
     }
 
@@ -152,7 +154,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 && listed.stream().anyMatch(member -> member.isAt(host()) && (member.learner() || !member.started()));
     }
 
-    private Optional<StartVerdict> checkIdentity(HostView.WalIdentity wal) {
+    private Optional<StartVerdict> checkIdentity(WalIdentity wal) {
         if (start.cluster().filter(id -> !id.equals(wal.cluster())).isPresent()) {
             return refuseStart(
                     "The data on " + host() + " belongs to cluster " + wal.cluster() + ", not to "
@@ -182,7 +184,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         return data.end().isEmpty() ? unreadDataVerdict() : Optional.empty();
     }
 
-    private Optional<StartVerdict> checkNotEmptied(DataDirectory data, HostView.WalIdentity wal) {
+    private Optional<StartVerdict> checkNotEmptied(DataDirectory data, WalIdentity wal) {
         return new ElectionSafety(seen, start, wal.cluster()).hasBootstrappedAgain(data)
                 ? refuseForLostData("The data on " + host()
                         + " is gone: etcd started there with an empty data directory, under the member's old id.")
@@ -196,8 +198,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                         + " is a copy that somebody put there, and may lack recent writes. " + copy.describe()));
     }
 
-    private Optional<StartVerdict> checkAgainstOthers(HostView.WalIdentity wal) {
-        return switch (seen.health()) {
+    private Optional<StartVerdict> checkAgainstOthers(WalIdentity wal) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear health -> checkAgainstQuorum(new Copies(seen, health));
             case ClusterHealth.NoQuorum _ -> new ElectionSafety(seen, start, wal.cluster()).checkElection();
             case ClusterHealth.Blind _ ->
@@ -222,7 +224,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         };
     }
 
-    private boolean isMemberRemoved(HostView.WalIdentity wal) {
+    private boolean isMemberRemoved(WalIdentity wal) {
         return TrustedMemberList.ignoringHosts(start.givenUp(), seen)
                 .provesRemoval(wal.member(), Copy.on(host(), seen));
     }
@@ -232,7 +234,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     private Optional<StartVerdict> refuseForLostData(String why) {
-        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var hasQuorum = ClusterHealth.of(seen) instanceof ClusterHealth.Clear;
         var remedy = hasQuorum ? Remedy.ofCommand(BotCommand.replace(host())) : Remedy.diagnose();
         var risk = start.voters() == 1 && !hasQuorum
                 ? " If etcd starts there, committed writes could be lost."

@@ -1,6 +1,5 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +9,8 @@ public record StaticPod(HostView.UnitFacts unit) implements HostSupervisor {
         return unit.supervisor() instanceof StaticPod found ? Optional.of(found) : Optional.empty();
     }
 
-    public static boolean isOnAnyHost(ClusterState seen) {
-        return seen.hosts().stream()
+    public static boolean isOnAnyHost(List<HostView> hosts) {
+        return hosts.stream()
                 .anyMatch(host -> host.unit().flatMap(StaticPod::of).isPresent());
     }
 
@@ -28,11 +27,6 @@ public record StaticPod(HostView.UnitFacts unit) implements HostSupervisor {
     @Override
     public List<String> reloadCommands() {
         return List.of();
-    }
-
-    @Override
-    public Cure adviseApplying(String edit, StopAdvice stop) {
-        return new Cure.ByHand(edit + " kubelet then restarts etcd.");
     }
 
     @Override

@@ -90,7 +90,7 @@ public record StopAdvice(Address host, ClusterState seen) {
 
     /// Says what the commands of [UnitCommands] do to the units that depend on etcd, with a leading space.
     public String describeDependents() {
-        var dependents = DependentUnits.findOnHost(host, seen);
+        var dependents = seen.dependentUnits(host);
         var kept = dependents.listNames(unit -> unit.isUp() && !unit.bound());
         var bound = dependents.listNames(unit -> unit.isUp() && unit.bound());
         var keptText = " " + Amounts.list(kept) + Amounts.plural(kept.size(), " depends", " depend")
@@ -98,5 +98,17 @@ public record StopAdvice(Address host, ClusterState seen) {
         var boundText = " " + Amounts.list(bound) + " will stop with etcd. Start "
                 + Amounts.plural(bound.size(), "it", "them") + " again once etcd runs.";
         return (kept.isEmpty() ? "" : keptText) + (bound.isEmpty() ? "" : boundText);
+    }
+
+    /// Continues the advice to edit the settings of a running etcd with what makes etcd use them.
+    public Cure adviseApplying(String edit, HostSupervisor supervisor) {
+        return switch (supervisor) {
+            case StaticPod _ -> new Cure.ByHand(edit + " kubelet then restarts etcd.");
+            case SystemdUnit systemd ->
+                new Cure.ByHand(
+                        edit + " Then restart etcd." + describeDependents(),
+                        UnitCommands.RELOAD,
+                        UnitCommands.restart(systemd.name()));
+        };
     }
 }

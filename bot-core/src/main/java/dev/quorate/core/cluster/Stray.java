@@ -11,7 +11,7 @@ import java.util.Optional;
 public record Stray(EndpointView.Answered view, Member member, ClusterState rest, ClusterHealth.Clear health) {
 
     public static Optional<Stray> in(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Blind
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Blind
                 ? seen.answered().stream()
                         .flatMap(view -> of(view, seen).stream())
                         .findFirst()
@@ -30,9 +30,11 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
         var rest = seen.withEndpoints(seen.endpoints().stream()
                 .map(one -> one.equals(view) ? silent : one)
                 .toList());
-        return rest.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(rest) instanceof ClusterHealth.Clear health
                         && health.quorum().holds()
-                        && !health.healthyVoters().stream().map(Member::address).allMatch(seen::isRetiredByPlan)
+                        && !health.healthyVoters().stream()
+                                .map(Member::address)
+                                .allMatch(new RetiredHosts(seen)::isRetiredByPlan)
                 ? health.members().stream()
                         .filter(member -> rest.isEndpointOf(member, silent) && !health.healthy(member))
                         .findFirst()

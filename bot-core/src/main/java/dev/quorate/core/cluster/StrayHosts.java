@@ -18,7 +18,7 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
 
     /// Empty unless exactly one side of the split can be the cluster.
     public static Optional<StrayHosts> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Blind)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Blind)) {
             return Optional.empty();
         }
         var candidates = SplitBrain.detect(seen).stream()
@@ -36,8 +36,8 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
                 .filter(view -> others.stream().noneMatch(view::equals))
                 .toList());
         if (others.isEmpty()
-                || side.hosts().stream().allMatch(seen::isRetiredByPlan)
-                || !(rest.health() instanceof ClusterHealth.Clear health)
+                || side.hosts().stream().allMatch(new RetiredHosts(seen)::isRetiredByPlan)
+                || !(ClusterHealth.of(rest) instanceof ClusterHealth.Clear health)
                 || !health.quorum().holds()
                 || !seen.lineage().accepts(health.id())
                 || new Copies(rest, health).lost().isPresent()) {
@@ -46,7 +46,7 @@ public record StrayHosts(List<Address> hosts, ClusterHealth.Clear health, boolea
         var hosts = others.stream().map(seen::nameOf).distinct().sorted().toList();
         var wereEmptied = hosts.stream().allMatch(host -> hasDataSetAside(host, seen))
                 && others.stream().allMatch(view -> listsOnly(view, hosts));
-        var wereRetired = (wereEmptied || hosts.stream().allMatch(seen::isRetiredByPlan))
+        var wereRetired = (wereEmptied || hosts.stream().allMatch(new RetiredHosts(seen)::isRetiredByPlan))
                 && seen.lineage().current().equals(Optional.of(health.id()));
         var isLoneAndBehind = health.voters().size() > 1
                 && others.stream()

@@ -1,6 +1,5 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,12 +22,6 @@ public record SystemdUnit(HostView.UnitFacts unit) implements HostSupervisor {
     @Override
     public List<String> reloadCommands() {
         return List.of(UnitCommands.RELOAD);
-    }
-
-    @Override
-    public Cure adviseApplying(String edit, StopAdvice stop) {
-        var words = edit + " Then restart etcd." + stop.describeDependents();
-        return new Cure.ByHand(words, UnitCommands.RELOAD, UnitCommands.restart(name()));
     }
 
     @Override

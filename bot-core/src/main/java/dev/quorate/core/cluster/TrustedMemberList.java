@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 ///
 /// - `members`: empty if no list is known
 /// - `source`: the copy that the list is from; empty with a quorum
-record TrustedMemberList(List<Member> members, Optional<Copy> source) {
-    static TrustedMemberList of(ClusterState seen) {
+public record TrustedMemberList(List<Member> members, Optional<Copy> source) {
+    public static TrustedMemberList of(ClusterState seen) {
         return ignoringHosts(Set.of(), seen);
     }
 
     /// Leaves out the lists on these hosts.
     static TrustedMemberList ignoringHosts(Set<Address> givenUp, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             return new TrustedMemberList(clear.members(), Optional.empty());
         }
         var hosts = seen.addresses().stream()
                 .filter(host -> !givenUp.contains(host)
-                        && !seen.seemsRetired(host)
-                        && !seen.isRetiredByPlan(host)
+                        && !new RetiredHosts(seen).seemsRetired(host)
+                        && !new RetiredHosts(seen).isRetiredByPlan(host)
                         && isOfThisCluster(host, seen))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
@@ -128,5 +128,30 @@ record TrustedMemberList(List<Member> members, Optional<Copy> source) {
         var client = new Url(like.scheme(), host.value(), like.port());
         var peer = Url.parse(entry.peerUrl()).orElse(client);
         return Member.of(entry.id(), entry.id().hex(), List.of(peer), List.of(client), entry.learner());
+    }
+
+    /// Returns the hosts of the voters. If no list is known, the endpoints stand for them, except those that answer as
+    /// learners.
+    public static List<Address> voterHosts(ClusterState seen) {
+        var hosts = seen.endpoints().stream().map(seen::nameOf).toList();
+        var unpaired = MemberLocator.of(seen).listUnpaired().iterator();
+        var voters = new ArrayList<Address>();
+        for (var member : of(seen).members()) {
+            if (member.voter()) {
+                voters.add(Stream.concat(hosts.stream(), seen.addresses().stream())
+                        .filter(member::isCalled)
+                        .findFirst()
+                        .orElseGet(() -> unpaired.hasNext() ? seen.nameOf(unpaired.next()) : member.address()));
+            }
+        }
+        if (!voters.isEmpty()) {
+            return List.copyOf(voters);
+        }
+        var possible = hosts.stream()
+                .filter(host -> seen.findAnswerAt(host)
+                        .filter(view -> view.status().learner())
+                        .isEmpty())
+                .toList();
+        return possible.isEmpty() ? hosts : possible;
     }
 }

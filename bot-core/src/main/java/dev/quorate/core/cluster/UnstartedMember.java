@@ -23,7 +23,7 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
     /// Works without a quorum too. A list in which nobody has started is that of a new cluster, and says nothing about
     /// the past.
     public static Optional<UnstartedMember> at(Address host, ClusterState seen) {
-        var listed = withoutStrayOn(host, seen).lastMemberList();
+        var listed = TrustedMemberList.of(withoutStrayOn(host, seen)).members();
         var here = listed.stream().filter(member -> member.isAt(host)).toList();
         return here.size() == 1 && !here.getFirst().started() && listed.stream().anyMatch(Member::started)
                 ? Optional.of(new UnstartedMember(seen, host, here.getFirst()))
@@ -36,7 +36,7 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
     }
 
     private static ClusterState withoutStrayOn(Address host, ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Blind)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Blind)) {
             return seen;
         }
         var views = new ArrayList<>(seen.endpoints());
@@ -91,17 +91,18 @@ public record UnstartedMember(ClusterState seen, Address host, Member member) {
         return isCovered(data.wal().get()) ? Data.OBSOLETE : Data.OTHER;
     }
 
-    private boolean isCovered(HostView.WalIdentity log) {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+    private boolean isCovered(WalIdentity log) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             return log.cluster().equals(health.id())
                     ? health.member(log.member()).isEmpty()
                             && new Copies(seen, health).standing(host) instanceof Copies.Covered
-                    : seen.holdsOutdatedLog(host) || Stray.isCovered(seen, health, host);
+                    : new RestoredData(seen).holdsOutdatedLog(host) || Stray.isCovered(seen, health, host);
         }
         var own = Copy.on(host, seen).filter(copy -> copy.end().isPresent());
         return own.isPresent()
                 && seen.lineage().continuity().openBreak().isEmpty()
-                && seen.lastMemberList().stream().noneMatch(one -> one.id().equals(log.member()))
+                && TrustedMemberList.of(seen).members().stream()
+                        .noneMatch(one -> one.id().equals(log.member()))
                 && seen.answered().stream()
                         .filter(view -> view.status().clusterId().equals(log.cluster()))
                         .anyMatch(view -> Copy.of(view.status(), seen.lineage()).isAheadOf(own.get()));

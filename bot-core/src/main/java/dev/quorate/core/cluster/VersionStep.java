@@ -22,7 +22,7 @@ public record VersionStep(Version from, Version to, Version oldest) {
     /// Empty if the member is down or runs etcd 2, or its host does not tell which version is installed. Also empty for
     /// a pod: it starts again from the image that it runs, and the tag of that may name another version.
     public static Optional<VersionStep> of(ClusterState seen, Member member, Address host) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                         && clear.health().get(member.id()) instanceof ClusterHealth.Healthy healthy
                         && clear.isAll(Generation.V3)
                         && seen.pod(host).isEmpty()

@@ -16,7 +16,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
 
     /// Empty if no host is seen to have the member, or if several are.
     public static Optional<Whereabouts> of(ClusterState seen, ClusterId cluster, Member member) {
-        var log = Optional.of(new HostView.WalIdentity(member.id(), cluster));
+        var log = Optional.of(new WalIdentity(member.id(), cluster));
         var answering = seen.answeringAs(member.id()).map(seen::nameOf);
         var hosts = seen.hosts().stream()
                 .filter(host -> answering.map(host.address()::equals).orElse(true))
@@ -29,7 +29,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     /// Finds the voters of the last known member list by the logs on the hosts.
     public static List<Whereabouts> ofStoredVoters(ClusterState seen) {
         var logs = seen.hosts().stream().flatMap(host -> host.wal().stream()).toList();
-        return seen.lastMemberList().stream()
+        return TrustedMemberList.of(seen).members().stream()
                 .filter(member -> member.voter() && !member.peerUrls().isEmpty())
                 .flatMap(member -> logs.stream()
                         .filter(log -> log.member().equals(member.id()))
@@ -42,7 +42,9 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     /// Returns the voters if there is no quorum and the member list leads to none of them. One that can be reached
     /// would be enough, because it answers the others over their own connections.
     public static List<Whereabouts> ofVotersIfAllMoved(ClusterState seen) {
-        var voters = seen.health() instanceof ClusterHealth.NoQuorum ? ofStoredVoters(seen) : List.<Whereabouts>of();
+        var voters = ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
+                ? ofStoredVoters(seen)
+                : List.<Whereabouts>of();
         return voters.size() > 1
                         && voters.stream().allMatch(one -> one.isMisaddressed() || one.hasUnresolvableName(seen))
                 ? voters.stream()

@@ -130,7 +130,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     }
 
     private static String describeAlarms(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return "I cannot tell now which alarms are active.";
         }
         var kinds = clear.alarms().stream()

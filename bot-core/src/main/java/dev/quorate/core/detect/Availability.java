@@ -50,7 +50,7 @@ public sealed interface Availability {
     }
 
     static Availability of(ClusterState seen, List<Finding> findings) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear -> withQuorum(clear, seen, findings);
             case ClusterHealth.NoQuorum _ -> withoutSeenQuorum(seen, findings);
             case ClusterHealth.Blind _ -> withoutAgreement(seen, findings);

@@ -58,7 +58,7 @@ public record FailedCure(ClusterState seen, Function<BotCommand, String> titles)
 
     /// A run is done only when its members are up, so a member that is down now has a new fault.
     private Optional<Clue> findRun(Cure.Command command, Past.GivenAdvice advice) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)
                 || !clear.downVoters().isEmpty()) {
             return Optional.empty();
         }

@@ -57,7 +57,7 @@ public final class Findings {
                 .map(run -> adjustForOpenRun(run, found, seen))
                 .orElseGet(() -> mergeReplacements(found, seen));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
-        var hasNoQuorum = seen.health() instanceof ClusterHealth.NoQuorum;
+        var hasNoQuorum = ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum;
         var access = new ClientAccess(seen);
         var closed = access.isOutage() ? access.closedHosts() : List.<Address>of();
         var held = listKeptStopped(weighed);
@@ -114,7 +114,7 @@ public final class Findings {
 
     /// Whether all voters are up and nothing is wrong with etcd.
     public static boolean areHealthy(ClusterState seen, List<Finding> findings) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 && clear.quorum().healthy() == clear.quorum().voters()
                 && clear.alarms().isEmpty()
                 && clear.learners().isEmpty()
@@ -132,7 +132,7 @@ public final class Findings {
 
     /// Whether nobody serves only because a majority is being defragmented, as a lone member is.
     public static boolean isPausedByDefrag(ClusterState seen, List<Finding> findings) {
-        return seen.health() instanceof ClusterHealth.NoQuorum
+        return ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
                 && 2 * defragmentingHosts(findings).size() > seen.endpoints().size();
     }
 

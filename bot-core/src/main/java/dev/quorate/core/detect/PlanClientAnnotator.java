@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.detect.ClientImpact.Interruption;
 import dev.quorate.core.detect.ClientImpact.Rollback;
 import dev.quorate.core.plan.Action;
@@ -97,7 +96,7 @@ public record PlanClientAnnotator(Plan plan, ClusterState seen) {
     }
 
     private boolean hasBoundPatroni(Address host) {
-        return DependentUnits.findOnHost(host, seen).units().stream()
+        return seen.dependentUnits(host).units().stream()
                 .anyMatch(unit -> unit.bound() && unit.isUp() && unit.name().contains("patroni"));
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.UnfinishedRestoreCause;
@@ -49,7 +50,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     static final Code QUORUM_HIDDEN = new Code("quorum-hidden", Layer.BOT, Severity.CRITICAL);
 
     Optional<Finding> diagnose() {
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)
                 || found.stream().anyMatch(one -> one.layer() == Layer.BOT && one.matters())) {
             return Optional.empty();
         }
@@ -61,7 +62,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     .curedBy(new Cure.ByHand(
                             "Do not stop any member. Check the network from my host to etcd's client ports.")));
         }
-        var members = seen.voterHosts().stream().distinct().sorted().toList();
+        var members =
+                TrustedMemberList.voterHosts(seen).stream().distinct().sorted().toList();
         var majority = members.size() / 2 + 1;
         var withoutData = members.stream().filter(this::lacksData).toList();
         var away = members.stream()
@@ -93,10 +95,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     /// who has no vote is not why the quorum is missing.
     boolean explainsDownMember(Finding finding) {
         if (!finding.code().equals(UnexplainedFaults.DOWN_CAUSE_UNKNOWN)
-                || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return false;
         }
-        var voters = seen.voterHosts();
+        var voters = TrustedMemberList.voterHosts(seen);
         var waiting = voters.stream()
                 .filter(host -> seen.unit(host).map(HostView.UnitFacts::running).orElse(false))
                 .filter(host -> Copy.on(host, seen).isPresent() && !lacksData(host) && !hasHostFault(host))
@@ -268,7 +270,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .toList();
     }
 
-    private boolean isOn(Copy.Timeline side, Address host) {
+    private boolean isOn(HistoryBreak.Timeline side, Address host) {
         return Copy.on(host, seen).filter(copy -> copy.timeline() == side).isPresent();
     }
 
@@ -280,7 +282,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var held = Copies.held(seen);
         var words = held.stream()
                 .map(copy -> copy.words()
-                        + (isOn(Copy.Timeline.LOST, copy.host())
+                        + (isOn(HistoryBreak.Timeline.LOST, copy.host())
                                 ? " from before the loss of data"
                                 : describeGap(copy, held.getFirst())))
                 .collect(Collectors.joining(", "));

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.certificates.ClientPortTrust;
@@ -45,7 +46,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
     private static final int MAX_QUOTED_ERRORS = 2;
 
     List<Finding> detect() {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear -> detectWithQuorum(clear);
             case ClusterHealth.NoQuorum _ ->
                 isExplained(finding -> finding.subject() instanceof Subject.Bot) ? List.of() : detectWithoutQuorum();
@@ -136,7 +137,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
     }
 
     private Finding memberDownFinding(Address host, String name, String why) {
-        var isApart = seen.health() instanceof ClusterHealth.Clear clear
+        var isApart = ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 && seen.answered().stream()
                         .anyMatch(view -> seen.describe(view).equals(name) && !clear.isFollowedBy(view.status()));
         var state = isApart
@@ -263,7 +264,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         var shared = seen.sharedHostsOf(host);
         var isForwarded = silence.map(silent -> silent.endpoint().address())
                 .filter(dialed -> shared.contains(dialed)
-                        && seen.lastMemberList().stream().noneMatch(member -> member.isAt(dialed)))
+                        && TrustedMemberList.of(seen).members().stream().noneMatch(member -> member.isAt(dialed)))
                 .isPresent();
         if (isForwarded) {
             return "I see only its port on " + silence.orElseThrow().endpoint().host()

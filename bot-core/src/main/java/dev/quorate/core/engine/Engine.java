@@ -65,7 +65,7 @@ import dev.quorate.core.recording.StoreOutage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.ApproverVerifier;
-import dev.quorate.core.runner.ClusterPorts;
+import dev.quorate.core.runner.ManagedCluster;
 import dev.quorate.core.runner.RunContext;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
@@ -131,7 +131,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         store = parts.store();
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
-        var readers = parts.clusters().stream().map(ClusterPorts::reader).toList();
+        var readers = parts.clusters().stream().map(ManagedCluster::reader).toList();
         notifier = new Notifier(store.outbox(), clock, readers);
         endpointChooser = EndpointChooser.forClusters(readers);
         recorder = new RunRecorder(
@@ -407,7 +407,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     private ClusterState addHandedOver(ClusterState seen) {
-        var needsNoRestore = seen.health() instanceof ClusterHealth.Clear
+        var needsNoRestore = ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && seen.lineage().continuity().openBreak().isEmpty();
         return needsNoRestore
                 ? seen

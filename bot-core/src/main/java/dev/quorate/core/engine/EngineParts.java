@@ -7,12 +7,12 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.runner.ClusterPorts;
+import dev.quorate.core.runner.ManagedCluster;
 import java.util.List;
 
 /// Everything the engine needs, supplied by the code that wires the bot.
 public record EngineParts(
-        List<ClusterPorts> clusters,
+        List<ManagedCluster> clusters,
         List<Runbook> runbooks,
         ApprovalPolicy policy,
         People people,

@@ -10,12 +10,12 @@ import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.WalIdentity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public record HistoryMark(
                     && health.member(wal.member())
                             .filter(new AdvertisedClientUrls(seen)::isNeverStarted)
                             .isPresent()
-                    && DataPresence.of(data).hasData()
+                    && data.presence().hasData()
                     && data.end().filter(end -> end.term() > 1).isPresent();
             if (isForgotten && data.times().isPresent()) {
                 var copy = Copy.of(data, seen.lineage()).orElseThrow();
@@ -140,7 +140,7 @@ public record HistoryMark(
     /// Returns a break that only the hosts show: members began again with empty disks, and lost their quorum before
     /// the bot saw them serve.
     public Optional<HistoryBreak> findBreakOnHosts(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.NoQuorum
+        return ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
                 ? findConflictOfLogs(seen).or(() -> findOtherBeginning(seen))
                 : Optional.empty();
     }
@@ -148,7 +148,7 @@ public record HistoryMark(
     /// The log of such a member conflicts with one from before the mark.
     private Optional<HistoryBreak> findConflictOfLogs(ClusterState seen) {
         var younger = seen.addresses().stream()
-                .filter(host -> Lineage.isFoundedAfter(sighting.at(), host, seen))
+                .filter(host -> seen.isFoundedAfter(sighting.at(), host))
                 .toList();
         return seen.addresses().stream()
                 .filter(host -> !younger.isEmpty() && !younger.contains(host))
@@ -198,7 +198,7 @@ public record HistoryMark(
     private HistoryBreak toBreak(long firstLost, List<Address> younger, ClusterState seen) {
         var founders = younger.stream()
                 .flatMap(host -> seen.wal(host).stream())
-                .map(HostView.WalIdentity::member)
+                .map(WalIdentity::member)
                 .collect(Collectors.toSet());
         var found = new Sighting(sighting.cluster(), 0, 0, sighting.at());
         return new HistoryBreak(

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +53,7 @@ public record LostHistory(
         }
         var id = mark.sighting().cluster();
         Predicate<Instant> isEarlier = time -> time.isBefore(found.at()) && !trail.isInGap(time);
-        var saved = seen.catalog()
+        var saved = SnapshotCatalog.of(seen)
                 .undamaged()
                 .filter(one -> !one.isOfAnotherTool()
                         && one.provenance().cluster().stream().allMatch(id::equals)
@@ -62,7 +63,7 @@ public record LostHistory(
                 .filter(span ->
                         id.equals(span.cluster()) && isEarlier.test(span.first().at()))
                 .map(span -> span.last().revision());
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.id().equals(found.cluster())
                 && health.downVoters().isEmpty()
                 && seen.answered().size() == seen.endpoints().size()

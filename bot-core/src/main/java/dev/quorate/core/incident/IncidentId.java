@@ -1,6 +1,6 @@
 package dev.quorate.core.incident;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -19,7 +19,7 @@ public record IncidentId(String value) {
     /// `unique` tells apart the incidents that begin in the same second.
     public static IncidentId of(Instant began, String unique) {
         return new IncidentId(PREFIX + TIMESTAMP_FORMAT.format(began) + "-"
-                + Fingerprint.sha256(unique).substring(0, SHORT_ID_LENGTH));
+                + Sha256.of(unique).substring(0, SHORT_ID_LENGTH));
     }
 
     public String shortId() {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.MomentWords;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
@@ -80,7 +81,7 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     /// endpoints.
     private static Stream<CompletionItem> memberCandidates(RunQueue queue) {
         var members = queue.lastMembers();
-        var names = queue.inventory().podNames();
+        var names = PodNames.of(queue.inventory());
         var all = members.isEmpty()
                 ? queue.inventory().endpoints().stream().map(endpoint -> CompletionItem.of(endpoint.brief()))
                 : members.stream().map(member -> toCandidate(member, members));

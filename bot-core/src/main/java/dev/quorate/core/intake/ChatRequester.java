@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
@@ -49,8 +50,8 @@ record ChatRequester(
     /// If the cluster is free, this also begins to poll its lost hosts, so that the run need not wait for them.
     @Override
     public Optional<Refusal> refuseIfBusy(ClusterState seen) throws InterruptedException {
-        handler.duplicates().compareWithOthers(queue, seen.fingerprint());
-        var busy = handler.duplicates().whyBusy(queue, seen.fingerprint());
+        handler.duplicates().compareWithOthers(queue, Fingerprint.of(seen));
+        var busy = handler.duplicates().whyBusy(queue, Fingerprint.of(seen));
         if (busy.isEmpty()) {
             queue.pollLostHosts(seen);
         }

@@ -152,7 +152,7 @@ public record ClusterQuestionHandler(
     /// read.
     private Report addNextStep(Report report, Question question, ClusterReader cluster, ClusterState seen)
             throws InterruptedException {
-        if (seen.health() instanceof ClusterHealth.Clear
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 || question instanceof DiagnoseQuestion
                 || question instanceof SituationQuestion) {
             return report;
@@ -178,7 +178,7 @@ public record ClusterQuestionHandler(
         if (!changes.hasLog()) {
             sendReport(
                     incoming, question, addNextStep(read(changes, incoming, now), question, cluster, seen), name, now);
-        } else if (!(seen.health() instanceof ClusterHealth.Clear)) {
+        } else if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             var outage = Report.of(List.of(Report.Row.headline(StatusHeadline.of(seen))));
             sendReport(incoming, question, addNextStep(outage, question, cluster, seen), name, now);
         }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
@@ -208,7 +209,7 @@ public record CommandOffers(
         }
         new BriefDiagnosis(seen, now.advice()).findPlainCure().ifPresent(cure -> commands.add(cure.command()));
         commands.add(Topic.CLIENTS.command());
-        seen.voterHosts().stream()
+        TrustedMemberList.voterHosts(seen).stream()
                 .filter(host -> !RebootWarning.isUp(host, seen))
                 .sorted()
                 .limit(1)

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
@@ -89,7 +90,8 @@ public record HintHandler(
     private ParsedCommand.NotUnderstood askForMember(BotCommand.Verb verb, RunQueue queue, String suffix)
             throws InterruptedException {
         var seen = observe(queue);
-        var all = seen.voterHosts().stream().distinct().sorted().toList();
+        var all =
+                TrustedMemberList.voterHosts(seen).stream().distinct().sorted().toList();
         var down = all.stream().filter(host -> !RebootWarning.isUp(host, seen)).toList();
         var why = down.isEmpty()
                 ? "Which member? Name one of "

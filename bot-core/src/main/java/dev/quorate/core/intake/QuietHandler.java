@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.FreeTextParser;
@@ -203,7 +204,7 @@ public record QuietHandler(
             return meant.size() == 1 ? Optional.of(seen.nameOf(meant.getFirst()).value()) : Optional.empty();
         }
         return HostFinder.find(seen, target)
-                .map(host -> seen.lastMemberList().stream()
+                .map(host -> TrustedMemberList.of(seen).members().stream()
                         .filter(member -> member.isAt(host))
                         .map(Member::where)
                         .findFirst()

@@ -1,6 +1,7 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RecheckText;
 import dev.quorate.core.observe.Observer;
@@ -38,7 +39,7 @@ public record RecheckHandler(RoomDirectory rooms, RunRecorder recorder, Notifier
         var observer = new Observer(clock);
         var purpose = new Purpose.ForDecision(run.plan().focus());
         var seen = observer.observe(cluster, purpose);
-        while (!StateDrift.findBlocking(run, seen.fingerprint()).isEmpty() && wait.hasTimeLeft()) {
+        while (!StateDrift.findBlocking(run, Fingerprint.of(seen)).isEmpty() && wait.hasTimeLeft()) {
             wait.pause();
             seen = observer.observe(cluster, purpose);
         }

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
@@ -163,7 +164,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 Set.of(Topic.URGENCY, Topic.PLAN, Topic.RESTORE, Topic.DATA).contains(inquiry.topic());
         return inquiry.topic() == Topic.STATE
                 || (isHealthy ? samplesTwice() : inquiry.topic() == Topic.CAUSE)
-                || (isGeneral && !(seen.health() instanceof ClusterHealth.Clear));
+                || (isGeneral && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear));
     }
 
     /// Ends the report with the first few of these commands, as a line and as buttons.
@@ -263,7 +264,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         var rows = new ArrayList<Report.Row>();
         var urgency = new UrgencyText(seen, findings);
         // A cluster without a quorum cannot be stopped, and the advice for it says itself what would be lost.
-        if (inquiry.isAboutRestore() && seen.health() instanceof ClusterHealth.Clear) {
+        if (inquiry.isAboutRestore() && ClusterHealth.of(seen) instanceof ClusterHealth.Clear) {
             rows.add(Report.Row.text(RESTORE_CAUTION + " "
                     + Survey.chooseRestore(seen)
                             .map(choice -> choice.best().describeSource())
@@ -282,7 +283,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             case COMMANDS -> rows.add(Report.Row.text(PREVIEW_HINT));
             case RESOURCES -> {
                 var named = findNamedHosts(seen);
-                (named.isEmpty() ? seen.voterHosts() : named)
+                (named.isEmpty() ? TrustedMemberList.voterHosts(seen) : named)
                         .stream().sorted().forEach(host -> rows.addAll(HostResourcesText.of(host, seen)));
             }
             case HISTORY -> {

@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ public final class StoredJson {
     }
 
     public static Digest digestOf(String storedPlan) {
-        return new Digest(Fingerprint.sha256(storedPlan));
+        return new Digest(Sha256.of(storedPlan));
     }
 
     /// Returns a strict mapper: an unknown or missing kind, field or constant is an error, because a plan that lost a

@@ -2,10 +2,10 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.ParsedLine;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
@@ -114,7 +114,7 @@ public final class HostOutputLayout {
     public static TextAttachment outputFile(Notice.HostLines about, List<String> all) {
         var text = new StringBuilder();
         all.forEach(line -> text.append(TextEscaper.escapeForChat(line)).append('\n'));
-        var end = outputFileFooter(about, all.size(), Fingerprint.sha256(text.toString()));
+        var end = outputFileFooter(about, all.size(), Sha256.of(text.toString()));
         return new TextAttachment(end.fileName(), end.title(), text + end.text());
     }
 

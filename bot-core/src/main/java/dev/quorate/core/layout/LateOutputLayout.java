@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class LateOutputLayout {
     private static TextAttachment buildJournalFile(List<HostJournal> journals, List<String> lines, long total) {
         var text = String.join("\n", lines) + "\n";
         var end = "# " + Amounts.count(total, "line") + " in " + Amounts.count(journals.size(), "journal")
-                + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";
+                + "; SHA-256 of everything above: " + Sha256.of(text) + "\n";
         return new TextAttachment(
                 "plan-" + journals.getFirst().about().plan() + "-late.log",
                 TextEscaper.escapeLabel(title(journals)),

@@ -189,8 +189,8 @@ public record PlanExplanation(Plan plan, ClusterState seen, boolean namesClients
     }
 
     private List<String> describeService() {
-        var isFull = seen.health() instanceof ClusterHealth.Clear clear && clear.isFull();
-        var isCorrupt = seen.health() instanceof ClusterHealth.Clear clear && clear.isCorrupt();
+        var isFull = ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear && clear.isFull();
+        var isCorrupt = ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear && clear.isCorrupt();
         var sentences = new ArrayList<>(List.of(
                 isFull || isCorrupt
                         ? "etcd refuses writes until its alarm is cleared."

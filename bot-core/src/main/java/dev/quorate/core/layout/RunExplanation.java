@@ -71,7 +71,7 @@ public record RunExplanation(RunProgress run, ClusterState seen, boolean namesCl
     private boolean isOnlyDegraded() {
         return Findings.detect(seen).stream()
                         .noneMatch(finding -> Findings.isLostData(finding) || Findings.isMassDeletion(finding))
-                && seen.health() instanceof ClusterHealth.Clear;
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear;
     }
 
     private String describeState() {
@@ -114,7 +114,7 @@ public record RunExplanation(RunProgress run, ClusterState seen, boolean namesCl
     /// A running plan changes the cluster faster than it is observed here, and checks that itself.
     private Optional<String> describeDrift() {
         var differences = run.state() == RunState.WAITING
-                ? StateDrift.findBlocking(run, seen.fingerprint())
+                ? StateDrift.findBlocking(run, Fingerprint.of(seen))
                 : List.<Fingerprint.Difference>of();
         return differences.isEmpty()
                 ? Optional.empty()

@@ -1,6 +1,6 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.mask.SecretMask;
 
 /// A text file for the thread, without secrets.
@@ -11,6 +11,6 @@ public record TextAttachment(String fileName, String title, String text) {
 
     /// The checksum of the file as it is uploaded, in UTF-8.
     public String sha256() {
-        return Fingerprint.sha256(text);
+        return Sha256.of(text);
     }
 }

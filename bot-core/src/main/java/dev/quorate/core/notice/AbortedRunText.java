@@ -161,7 +161,7 @@ public final class AbortedRunText {
     /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole
     /// sentences with a leading space each.
     public static String describeHostOnlyData(ClusterState seen, Map<Address, StartVerdict> stopped) {
-        var copies = seen.health() instanceof ClusterHealth.Clear health
+        var copies = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? Optional.of(new Copies(seen, health))
                 : Optional.<Copies>empty();
         var unique = copies.map(Copies::unique).orElse(List.of());

@@ -1,7 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
@@ -49,7 +49,7 @@ public final class PlanPlainText {
                 + HealthText.describeCount(plan, forecast.worst().during()) + " -> after "
                 + forecast.last().words());
         lines.add("cluster " + plan.ask().cluster() + " (" + plan.clusterId() + "), etcd " + plan.versions()
-                + ", state " + Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8));
+                + ", state " + Sha256.of(plan.fingerprint().hex()).substring(0, 8));
         for (var number = 1; number <= plan.steps().size(); number++) {
             lines.add(formatStep(plan, number, forecast.row(number)));
         }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -133,5 +134,14 @@ public record PodNames(List<Address> examples) {
                                     .matcher(longer.substring(longer.indexOf('.')))
                                     .matches());
         });
+    }
+
+    /// Returns how messages name the hosts of these clusters.
+    public static PodNames ofClusters(Stream<Inventory> clusters) {
+        return of(clusters.filter(Inventory::isStatefulSet).flatMap(cluster -> cluster.hosts().stream()));
+    }
+
+    public static PodNames of(Inventory cluster) {
+        return ofClusters(Stream.of(cluster));
     }
 }

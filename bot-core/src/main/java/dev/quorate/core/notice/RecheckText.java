@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -15,7 +16,7 @@ public final class RecheckText {
 
     public static String of(RunProgress run, ClusterState seen, Instant now) {
         var plan = run.plan();
-        var strange = StateDrift.findBlocking(run, seen.fingerprint());
+        var strange = StateDrift.findBlocking(run, Fingerprint.of(seen));
         var age = Duration.between(plan.observedAt(), now);
         var evidence = "I checked at " + Utc.clock(seen.at()) + ". The plan is "
                 + Amounts.duration(Duration.ofSeconds(age.toSeconds())) + " old"

@@ -3,6 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -34,7 +35,7 @@ public record RestoreTestRemark(ClusterState seen) {
         if (!plan.actions(Action.SendSnapshot.class).allMatch(this::isTested)) {
             return Remark.of(Remark.Kind.UNTESTED, "This snapshot has not passed a restore test.");
         }
-        var lastTest = seen.catalog().lastRestoreTested().map(this::describeLastTest);
+        var lastTest = SnapshotCatalog.of(seen).lastRestoreTested().map(this::describeLastTest);
         return Remark.of(Remark.Kind.PROVEN, lastTest.orElseGet(this::describeMissingTest));
     }
 
@@ -44,7 +45,7 @@ public record RestoreTestRemark(ClusterState seen) {
     }
 
     private String describeMissingTest() {
-        var read = seen.catalog()
+        var read = SnapshotCatalog.of(seen)
                 .undamaged()
                 .filter(one -> one.is(Proof.Kind.READ))
                 .findFirst()

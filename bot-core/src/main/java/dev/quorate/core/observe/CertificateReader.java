@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -74,7 +75,7 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
     }
 
     private static boolean isMemberHost(Address host, ClusterState seen) {
-        return seen.lastMemberList().stream().anyMatch(member -> member.isAt(host));
+        return TrustedMemberList.of(seen).members().stream().anyMatch(member -> member.isAt(host));
     }
 
     /// Only the port is taken from the settings, since no other address than a configured one is dialed.

@@ -98,7 +98,7 @@ record DatabaseReader(ClusterReader cluster) {
     }
 
     private static boolean isWhole(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.members().stream().allMatch(health::healthy);
     }
 
@@ -154,7 +154,7 @@ record DatabaseReader(ClusterReader cluster) {
     /// Prefers a follower, because sending a snapshot puts load on the member.
     private static Optional<MemberDatabase> chooseUsageSource(ClusterState seen) {
         var running = seen.exam().underWay().filter(run -> run.state() == OpenRun.State.RUNNING);
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                         && health.isAll(Generation.V3)
                         && BlockedMember.endpoints(seen).isEmpty()
                         && running.isEmpty()

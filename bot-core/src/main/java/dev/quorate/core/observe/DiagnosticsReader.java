@@ -22,7 +22,7 @@ record DiagnosticsReader(ClusterReader cluster, Clock clock) {
     ClusterState addDiagnostics(ClusterState seen, boolean all, ParallelRead meanwhile) throws InterruptedException {
         var alone = !all && !hasIsolatedMember(seen);
         var well = seen.answered().stream()
-                .filter(view -> alone && view.isServing() && !(seen.health() instanceof ClusterHealth.Blind))
+                .filter(view -> alone && view.isServing() && !(ClusterHealth.of(seen) instanceof ClusterHealth.Blind))
                 .map(seen::nameOf)
                 .toList();
         var hosts = seen.hosts().stream()

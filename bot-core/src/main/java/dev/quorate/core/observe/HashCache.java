@@ -40,7 +40,7 @@ final class HashCache {
     }
 
     ClusterState addHashesIfCheap(ClusterReader cluster, ClusterState earlier) throws InterruptedException {
-        if (!(earlier.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(earlier) instanceof ClusterHealth.Clear health)) {
             var lists = ListDifference.in(earlier);
             return lists.isEmpty()
                     ? earlier

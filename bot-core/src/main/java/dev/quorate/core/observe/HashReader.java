@@ -48,7 +48,7 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     /// changes than `maxV2Index`.
     ClusterState addHashes(ClusterState first, long maxV2Index) throws InterruptedException {
         var seen = addDatabaseHashes(first);
-        var members = seen.health() instanceof ClusterHealth.Clear health
+        var members = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? MemberData.of(seen, health)
                 : List.<MemberData>of();
         var distinct = Set.copyOf(seen.hashes().values());
@@ -82,7 +82,7 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     /// Leaves out the v2 keys, as a snapshot does.
     ClusterState addDatabaseHashes(ClusterState first) throws InterruptedException {
         var seen = new LaggingVoterReader(etcd).rereadLagging(first);
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return seen;
         }
         var members = MemberData.of(seen, health).stream()

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
@@ -57,7 +58,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     /// Makes the first mark of a history. The observation may be older than the end of the history before.
     public Outcome begin(ClusterState earlier) throws InterruptedException {
         var seen = observeAgain(earlier);
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? check(HistoryMark.of(HistoryMark.sight(seen, health)), seen, false)
                 : new Undecided();
     }
@@ -65,10 +66,10 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     /// With `isUndisturbed`, the same processes have served in the same term since the last check. The leader's
     /// word on a part of the evidence is then enough.
     public Outcome check(HistoryMark mark, ClusterState observed, boolean isUndisturbed) throws InterruptedException {
-        var isSuspect = observed.health() instanceof ClusterHealth.Clear first
+        var isSuspect = ClusterHealth.of(observed) instanceof ClusterHealth.Clear first
                 && mark.findContradiction(observed, first).isPresent();
         var seen = isSuspect ? observeAgain(observed) : observed;
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return new Undecided();
         }
         var sign = mark.findContradiction(seen, health);
@@ -112,7 +113,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
 
     /// Whether every serving member has the last writes of this mark.
     public boolean isServing(HistoryMark mark, ClusterState seen) throws InterruptedException {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || mark.findContradiction(seen, health).isPresent()) {
             return false;
         }
@@ -137,7 +138,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     /// The snapshots up to `servedUntil` are known to be of the mark's history.
     private Outcome noteBreak(HistoryMark mark, Instant servedUntil, Sign sign, ClusterState seen)
             throws InterruptedException {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return new Undecided();
         }
         var now = HistoryMark.sight(seen, health);
@@ -183,7 +184,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
 
     /// Returns the break anew, if the cluster now has more of the lost history than it had.
     public Optional<LostHistory> placeAgain(LostHistory lost, ClusterState seen) throws InterruptedException {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || !DataPresence.ofDatabase(health.revision()).hasData()) {
             return Optional.empty();
         }
@@ -206,7 +207,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     public Set<MemberId> findHolders(LostHistory lost, Set<MemberId> servedBefore, ClusterState seen)
             throws InterruptedException {
         var evidence = lost.mark().evidence();
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return lost.holders();
         }
         if (lost.fork().lastShared() >= evidence.revision()) {
@@ -243,7 +244,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     }
 
     private static List<Snapshot> listSnapshotsOf(Sighting lost, ClusterState seen) {
-        return seen.catalog()
+        return SnapshotCatalog.of(seen)
                 .undamaged()
                 .filter(one -> !one.isOfAnotherTool()
                         && one.provenance().cluster().orElse(lost.cluster()).equals(lost.cluster()))

@@ -48,7 +48,7 @@ record KeyComparer(EtcdReader etcd) {
     }
 
     ClusterState addOwnKeys(ClusterState seen) throws InterruptedException {
-        if (!(seen.health() instanceof ClusterHealth.Clear health
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && DataComparison.of(seen, health) instanceof DataComparison.Different different)) {
             return seen;
         }

@@ -41,7 +41,7 @@ record LaggingVoterReader(EtcdReader etcd) {
 
     /// The healthy ones, the highest revision first.
     private static List<MemberData> healthyVoters(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? MemberData.of(seen, health).stream()
                         .sorted(Comparator.comparingLong(MemberData::revision).reversed())
                         .toList()

@@ -31,7 +31,7 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
                 .filter(host -> isSilent(host, seen))
                 .toList();
         var first = readLiveWals(silent, seen);
-        var second = seen.health() instanceof ClusterHealth.NoQuorum ? readLiveWals(silent, seen) : first;
+        var second = ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum ? readLiveWals(silent, seen) : first;
         // Equal databases can hide different ends of the logs, and a recovery from the shorter one would be undone.
         var areLogsAtRest = silent.size() > 1
                 && first.stream().allMatch(Optional::isPresent)
@@ -56,7 +56,7 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
     /// Without a quorum, adds the databases of members that answer. One reading is enough, since they apply nothing.
     ClusterState addReplayedData(ClusterState seen) throws InterruptedException {
         var answering = seen.answered().stream()
-                .filter(view -> seen.health() instanceof ClusterHealth.NoQuorum
+                .filter(view -> ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
                         && view.status().version().generation() == Generation.V3)
                 .map(seen::nameOf)
                 .distinct()
@@ -105,7 +105,8 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
         if (first.isEmpty() || second.isEmpty()) {
             return seen;
         }
-        var end = Optional.of(second.get().end()).filter(_ -> keepsEnd || seen.health() instanceof ClusterHealth.Clear);
+        var end = Optional.of(second.get().end())
+                .filter(_ -> keepsEnd || ClusterHealth.of(seen) instanceof ClusterHealth.Clear);
         var database = second.get()
                 .database()
                 .map(stored -> hasGrown(first.get(), second.get()) ? stored.withGrowing(true) : stored);
@@ -128,7 +129,7 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
                         .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
                         .flatMap(HostView.DataDirectory::wal)
                         .filter(log -> seen.answeringAs(log.member()).isEmpty()
-                                || (forElection && seen.health() instanceof ClusterHealth.NoQuorum))
+                                || (forElection && ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum))
                         .isPresent();
     }
 }

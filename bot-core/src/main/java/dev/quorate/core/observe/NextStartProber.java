@@ -167,7 +167,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
     }
 
     private static Optional<Member> findUpgradeTo36(Address host, ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
         return health.members().stream()
@@ -192,7 +192,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
 
     /// etcd 3.6 takes the members from its database, where 3.5 only wrote them.
     private Optional<StartTrial> checkStoredMembers(Address host, ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
         return findUpgradeTo36(host, seen)

@@ -119,9 +119,9 @@ public final class Observer {
     }
 
     private static boolean seemsUnhealthy(ClusterState seen, boolean amongOthers) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 ? amongOthers && clear.quorum().healthy() < clear.quorum().voters()
-                : seen.health() instanceof ClusterHealth.NoQuorum;
+                : ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum;
     }
 
     private ClusterState readFor(Purpose purpose, ClusterReader cluster) throws InterruptedException {
@@ -171,7 +171,7 @@ public final class Observer {
 
     /// Without a quorum, only its log tells with which data a pod would vote.
     private ClusterState addLogsOfPods(ClusterReader cluster, ClusterState seen) throws InterruptedException {
-        var areNeeded = seen.health() instanceof ClusterHealth.NoQuorum
+        var areNeeded = ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
                 && seen.hosts().stream().anyMatch(host -> host.pod().isPresent());
         return areNeeded ? addDetails(cluster, Set.of(Detail.CAUSES), seen) : seen;
     }
@@ -199,7 +199,7 @@ public final class Observer {
         var details = withoutHashes(runbook.details()).stream()
                 .filter(detail -> !PORT_PROBE_DETAILS.contains(detail) && (isFull || !COSTLY_DETAILS.contains(detail)))
                 .collect(Collectors.toSet());
-        var isSmall = seen.health() instanceof ClusterHealth.Clear health
+        var isSmall = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && MemberData.of(seen, health).stream().allMatch(one -> one.bytes() <= HashCache.MAX_DATABASE_BYTES);
         var read = addDataForPlan(cluster, runbook, addDetails(cluster, details, seen), isFull || isSmall);
         return isSmall && seen.hashes().isEmpty() ? addHashesForPlan(cluster, runbook, read) : read;
@@ -225,7 +225,7 @@ public final class Observer {
     /// the members differ, it adds their own keys.
     private ClusterState addHashesForPlan(ClusterReader cluster, Runbook runbook, ClusterState seen)
             throws InterruptedException {
-        var areNeeded = seen.health() instanceof ClusterHealth.Clear health
+        var areNeeded = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && (health.isCorrupt()
                         || runbook.details().contains(Detail.HASHES_IF_DEGRADED)
                         || (runbook.details().contains(Detail.HASHES)
@@ -239,7 +239,7 @@ public final class Observer {
         details.addAll(checks.step().before().details());
         details.addAll(checks.step().after().details());
         // Under CORRUPT, the guard lets only a member outside the majority go, and the hashes tell who that is.
-        if (checks.earlier().health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(checks.earlier()) instanceof ClusterHealth.Clear health
                 && health.isCorrupt()
                 && checks.step().effects().quorum() instanceof Change.Guarded) {
             details.add(Detail.HASHES);
@@ -285,7 +285,7 @@ public final class Observer {
         if (details.contains(Detail.CERTIFICATES)) {
             seen = new VitalsReader(cluster, clock).withCertificates(seen);
         }
-        if (details.contains(Detail.ELECTION) && seen.health() instanceof ClusterHealth.NoQuorum) {
+        if (details.contains(Detail.ELECTION) && ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum) {
             seen = new StoredDataReader(cluster, clock).rereadForElection(seen);
         }
         if (details.contains(Detail.RENEWAL) || details.contains(Detail.RENEWAL_PORTS)) {

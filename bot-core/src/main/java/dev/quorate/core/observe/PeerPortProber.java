@@ -50,7 +50,7 @@ record PeerPortProber(PreflightRunner prober) {
         for (var member : ailing) {
             var own = blocked.stream()
                     .filter(found -> found.port().equals(member.peerUrl())
-                            || (seen.health() instanceof ClusterHealth.Clear
+                            || (ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                                     && found.from().contains(member.peerUrl().address())))
                     .toList();
             result.put(member.host(), own);
@@ -73,7 +73,7 @@ record PeerPortProber(PreflightRunner prober) {
 
     private static boolean runsIsolated(HostView host, ClusterState seen) {
         return host.unit().filter(HostView.UnitFacts::running).isPresent()
-                && switch (seen.health()) {
+                && switch (ClusterHealth.of(seen)) {
                     case ClusterHealth.Clear health ->
                         health.members().stream()
                                 .anyMatch(member -> member.isAt(host.address()) && !health.healthy(member));
@@ -87,7 +87,7 @@ record PeerPortProber(PreflightRunner prober) {
 
     /// Without a quorum nobody tells the member list, so the host's own settings stand in for it.
     private static Optional<Url> findPeerUrl(HostView host, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? health.members().stream()
                         .filter(member -> member.isAt(host.address()))
                         .flatMap(member -> member.peerUrls().stream())

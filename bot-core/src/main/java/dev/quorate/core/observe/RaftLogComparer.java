@@ -6,13 +6,12 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.V2Writes;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +37,7 @@ record RaftLogComparer(HostReader hosts) {
     private Shared compareV2(V2Writes writes, DataDirectory data, ClusterState seen) {
         var last = Shared.UNKNOWN;
         for (var entry : writes.entries()) {
-            last = switch (seen.health()) {
+            last = switch (ClusterHealth.of(seen)) {
                 case ClusterHealth.Clear health
                 when belongsTo(health.id(), data) ->
                     findInVoterWals(entry, seen, health).orElse(Shared.UNKNOWN);
@@ -53,7 +52,7 @@ record RaftLogComparer(HostReader hosts) {
     }
 
     private DataDirectory compareDatabase(DataDirectory data, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.NoQuorum && !data.damaged()) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum && !data.damaged()) {
             return data.withLogAndDatabase(
                     data.end(),
                     data.database()
@@ -62,7 +61,9 @@ record RaftLogComparer(HostReader hosts) {
                                     .map(_ -> stored.withShared(Shared.NO))
                                     .orElse(stored)));
         }
-        if (!(seen.health() instanceof ClusterHealth.Clear health) || data.damaged() || !belongsTo(health.id(), data)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
+                || data.damaged()
+                || !belongsTo(health.id(), data)) {
             return data;
         }
         var database = data.database()
@@ -79,11 +80,11 @@ record RaftLogComparer(HostReader hosts) {
     /// again with an empty disk, and its revision would then pass for the newer one.
     private boolean conflictsWithYoungerLog(DataDirectory data, LogEntry entry, long revision, ClusterState seen) {
         var born = data.times().flatMap(DataTimes::born).orElse(null);
-        var id = data.wal().map(HostView.WalIdentity::cluster).orElse(null);
+        var id = data.wal().map(WalIdentity::cluster).orElse(null);
         return born != null
                 && id != null
                 && seen.addresses().stream()
-                        .filter(host -> Lineage.isFoundedAfter(born, host, seen)
+                        .filter(host -> seen.isFoundedAfter(born, host)
                                 && belongsTo(id, seen.data(host).orElseThrow()))
                         .filter(host -> Copy.on(host, seen)
                                 .filter(copy -> copy.extent().revision() >= revision)

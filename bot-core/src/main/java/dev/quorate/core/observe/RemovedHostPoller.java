@@ -1,6 +1,7 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView;
@@ -78,7 +79,7 @@ public final class RemovedHostPoller {
     /// The pods of a StatefulSet come back under their names, and Kubernetes tells at once which are gone.
     private boolean isSilentNonMember(Address host, ClusterState seen) {
         return !cluster.inventory().isStatefulSet()
-                && seen.isKnownNonMember(host)
+                && ClusterHealth.of(seen).isKnownNonMember(host)
                 && seen.endpoints().stream()
                         .filter(view -> view.endpoint().address().equals(host))
                         .allMatch(TimeoutPolicy::isDeadEndpoint);

@@ -37,14 +37,14 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
 
     public StableKeys readStableKeys(HistoryMark mark, ClusterState seen, ClusterHealth.Clear health) {
         var oldest = mark.evidence().oldest();
-        return seen.findHealthyVoter(health)
+        return health.findHealthyVoter(seen)
                 .flatMap(voter -> etcd.readKeys(voter, DEADLINE, member -> StableKeys.read(oldest, member)))
                 .orElse(StableKeys.NONE);
     }
 
     /// Whether every serving voter has these keys.
     public boolean areServed(StableKeys stable, ClusterState seen) throws InterruptedException {
-        if (stable.keys().isEmpty() || !(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (stable.keys().isEmpty() || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return false;
         }
         var answers = BatchRunner.mapAllInParallel(
@@ -59,7 +59,7 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
         // The observation may be older than the mark, or than the replay of a member's log.
         var isSuspect = findContradiction(mark, observed).isPresent();
         var seen = isSuspect ? new HistoryChecker(etcd, clock).observeAgain(observed) : observed;
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return findContradiction(mark, observed)
                     .map(Verdict::never)
                     .orElse(Verdict.unchecked("I cannot read from a quorum"));
@@ -80,7 +80,7 @@ public record RunEvidenceChecker(EtcdReader etcd, Clock clock) {
     }
 
     private static Optional<String> findContradiction(HistoryMark mark, ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
         var then = mark.sighting();

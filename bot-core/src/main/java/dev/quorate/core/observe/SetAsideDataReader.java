@@ -28,9 +28,9 @@ record SetAsideDataReader(ClusterReader cluster, Clock clock) {
 
     /// Only without a quorum, or if the cluster has lost data. Otherwise it has more than any of these copies.
     ClusterState addSetAsideCopies(ClusterState seen) throws InterruptedException {
-        var isNeeded = seen.health() instanceof ClusterHealth.Clear health
+        var isNeeded = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? new Copies(seen, health).lost().isPresent()
-                : seen.health() instanceof ClusterHealth.NoQuorum;
+                : ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum;
         return isNeeded
                 ? seen.withAside(BatchRunner.mapThrottled(seen.hosts(), host -> readCopies(host, seen)).stream()
                         .flatMap(List::stream)

@@ -38,7 +38,7 @@ public record SourceLogReader(HostReader hosts) {
 
     /// Only without a quorum, when nothing is added to the logs.
     public ClusterState markDamagedLiveLogs(ClusterState seen) throws InterruptedException {
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return seen;
         }
         var marked = seen;

@@ -41,7 +41,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
                         .filter(HostView.UnitFacts::running)
                         .isPresent())
                 .toList();
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)
                 || 2 * late.size() <= seen.endpoints().size()) {
             return false;
         }
@@ -67,7 +67,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     /// names. Members are not read at one moment. A member that is cut off stays so, and is therefore not waited
     /// for.
     private static boolean overlapsElection(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 && seen.answered().stream()
                         .map(EndpointView.Answered::status)
                         .filter(status -> clear.member(status.memberId())
@@ -122,7 +122,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     }
 
     private boolean shouldReadAgain(ClusterState seen, int reads, Duration elected) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Blind _ -> reads < MAX_READS;
             case ClusterHealth.NoQuorum _ ->
                 (reads == 1 && hasLeaderWithoutReads(seen))

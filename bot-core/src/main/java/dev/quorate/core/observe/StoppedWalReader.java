@@ -21,7 +21,7 @@ record StoppedWalReader(HostReader hosts) {
         if (seen.hosts().stream().noneMatch(host -> dataIfStopped(host).isPresent())) {
             return seen;
         }
-        var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
+        var isLost = ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum;
         var views = BatchRunner.mapAllInParallel(
                 seen.hosts(), host -> isLost ? withWalEnd(host) : withWalEndIfReadable(host));
         return seen.withHosts(views);

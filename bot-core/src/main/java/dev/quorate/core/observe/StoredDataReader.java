@@ -95,7 +95,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// In a split there is no one cluster to ask, but the host's own side may have the copy's last write.
     private boolean hasLastWriteOn(Address host, DatabaseEnd copy, ClusterState seen) {
         var newest = copy.newest();
-        return seen.health() instanceof ClusterHealth.Blind
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Blind
                 && newest.isPresent()
                 && seen.answered().stream()
                         .filter(view -> view.endpoint().address().equals(host) && view.isServing())
@@ -137,7 +137,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     }
 
     private static boolean seemsBehind(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health && new Copies(seen, health).seemsBehind();
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && new Copies(seen, health).seemsBehind();
     }
 
     /// Asks only the members that had a current answer, so that a silent one costs no second deadline. If the answers
@@ -149,7 +149,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                                 : view)
                         .toList())
                 .withBefore(seen.before());
-        return again.health() instanceof ClusterHealth.Clear ? again : seen;
+        return ClusterHealth.of(again) instanceof ClusterHealth.Clear ? again : seen;
     }
 
     private DataDirectory compareWithCluster(DataDirectory data, ClusterState seen) {
@@ -164,8 +164,8 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     /// The copy may have taken that from the cluster, on top of other data, so its oldest change must agree too.
     DatabaseEnd compareWithCluster(DatabaseEnd stored, ClusterState seen) {
         return stored.newest()
-                .filter(newest ->
-                        seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision())
+                .filter(newest -> ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
+                        && newest.revision() <= health.revision())
                 .flatMap(newest -> seen.answered().stream()
                         .filter(EndpointView.Answered::isServing)
                         .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.V2Store;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -60,7 +61,7 @@ public record UpgradeInspector(ClusterReader cluster) {
                     .latest()
                     .ifPresent(sample -> metrics.put(seen.nameOf(endpoint), sample));
         }
-        var probes = seen.voterHosts().stream()
+        var probes = TrustedMemberList.voterHosts(seen).stream()
                 .filter(host -> serving.isEmpty() && seen.unit(host).isPresent())
                 .<Probe>flatMap(host -> seen.data(host).stream().map(data -> new Probe.WithoutV2(host, data.path())))
                 .toList();

@@ -177,7 +177,7 @@ public sealed interface Action {
 
         /// Returns the actions that carry it out now. A blocked leader would hold up every client's leases.
         public List<Action> actionsIn(ClusterState seen) {
-            var leads = seen.health() instanceof ClusterHealth.Clear health
+            var leads = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                     && health.leader().equals(member);
             return leads && !heir.isNobody() ? List.of(new MoveLeader(member, heir), this) : List.of(this);
         }

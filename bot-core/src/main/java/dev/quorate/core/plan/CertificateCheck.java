@@ -232,7 +232,7 @@ public sealed interface CertificateCheck extends Check {
 
         /// Data that grows proves a quorum which only the bot cannot reach.
         public StartVerdict judgeElection(ClusterState seen) {
-            if (seen.health() instanceof ClusterHealth.Clear
+            if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                     || !Copies.growing(seen).isEmpty()) {
                 return new StartVerdict.Safe();
             }

@@ -149,7 +149,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return seen.health() instanceof ClusterHealth.NoQuorum
+            return ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
                     ? checkLocalLists(seen)
                     : new Joined(peerUrl, false).on(seen);
         }

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
@@ -306,7 +305,7 @@ public sealed interface DataCheck extends Check {
             if (new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not) {
                 return not;
             }
-            var isFull = seen.health() instanceof ClusterHealth.Clear health && health.isFull();
+            var isFull = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && health.isFull();
             return Verdict.holds("one member is up, and "
                     + (isFull ? "its full database refuses writes" : "a test write succeeded"));
         }
@@ -331,7 +330,7 @@ public sealed interface DataCheck extends Check {
     /// Whether the host has no writes, or the cluster was seen to have its last one. A lower index proves neither.
     private static boolean hasOnlySharedWrites(ClusterState seen, Address host) {
         return seen.data(host)
-                .filter(data -> data.wal().isEmpty() || DataPresence.of(data).isEmpty() || data.shared() == Shared.YES)
+                .filter(data -> data.wal().isEmpty() || data.presence().isEmpty() || data.shared() == Shared.YES)
                 .isPresent();
     }
 

@@ -28,10 +28,11 @@ public record Forecast(List<Row> rows) {
     /// Forecasts from who votes and who is healthy before the first step; for a runbook that has no Plan yet.
     public static Forecast of(Arithmetic start, List<Step> steps) {
         var rows = new ArrayList<Row>();
+        var restores = listRestores(steps);
         var now = start;
         for (var number = 1; number <= steps.size(); number++) {
             var change = steps.get(number - 1).action().change();
-            var next = applyStep(now, steps.get(number - 1), steps);
+            var next = applyStep(now, steps.get(number - 1), restores);
             var during = change instanceof Change.None ? next.quorum() : now.during(change);
             rows.add(new Row(number, now.quorum(), during, next.quorum(), listCriticalVoters(now, next)));
             now = next;
@@ -39,12 +40,15 @@ public record Forecast(List<Row> rows) {
         return new Forecast(rows);
     }
 
+    static List<Action.RestoreData> listRestores(List<Step> steps) {
+        return steps.stream()
+                .flatMap(step -> step.action().as(Action.RestoreData.class).stream())
+                .toList();
+    }
+
     /// A restore asks no guard, so its steps name no change of the quorum. They still stop the members, and replace
     /// them with the founders of the new cluster.
-    static Arithmetic applyStep(Arithmetic now, Step step, List<Step> all) {
-        var restores = all.stream()
-                .flatMap(one -> one.action().as(Action.RestoreData.class).stream())
-                .toList();
+    static Arithmetic applyStep(Arithmetic now, Step step, List<Action.RestoreData> restores) {
         var effects = step.effects();
         if (restores.contains(step.action())) {
             return new Arithmetic(restores.stream()

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -254,7 +255,7 @@ public sealed interface HostCheck extends Check {
             if (wal.isEmpty()) {
                 return Verdict.not(data.path() + " on " + host + " has no write-ahead log yet");
             }
-            if (!wal.get().equals(new HostView.WalIdentity(member.id(), cluster))) {
+            if (!wal.get().equals(new WalIdentity(member.id(), cluster))) {
                 return Verdict.never(data.path() + " has the data of member "
                         + wal.get().member() + " in cluster " + wal.get().cluster());
             }
@@ -376,7 +377,7 @@ public sealed interface HostCheck extends Check {
     }
 
     /// The log in the data directory is that of this member of this cluster.
-    record HoldsLog(Address host, String dataDirectory, HostView.WalIdentity log) implements HostCheck {
+    record HoldsLog(Address host, String dataDirectory, WalIdentity log) implements HostCheck {
         @Override
         public String words() {
             return dataDirectory + " on " + host + " has the data of member " + log.member() + " of cluster "

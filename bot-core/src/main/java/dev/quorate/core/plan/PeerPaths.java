@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
@@ -97,12 +98,12 @@ public final class PeerPaths {
 
     /// Without a quorum, only a member that was added joins the voters that run now.
     private static List<Member> findPartners(List<Need.Startable> starts, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             return health.healthyVoters();
         }
         var isJoin = starts.stream()
                 .allMatch(start -> UnstartedMember.at(start.host(), seen).isPresent());
-        return seen.lastMemberList().stream()
+        return TrustedMemberList.of(seen).members().stream()
                 .filter(member -> isJoin
                         && member.voter()
                         && seen.answeringAs(member.id()).isPresent())

@@ -220,9 +220,10 @@ public record Plan(
 
     /// Returns who votes and who is healthy once this many steps are done.
     public Arithmetic membersAfter(int done) {
+        var restores = Forecast.listRestores(steps);
         var members = start;
         for (var step : steps.stream().limit(done).toList()) {
-            members = Forecast.applyStep(members, step, steps);
+            members = Forecast.applyStep(members, step, restores);
         }
         return members;
     }

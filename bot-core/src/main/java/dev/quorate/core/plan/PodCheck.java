@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.StartScript;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -188,12 +189,12 @@ public sealed interface PodCheck extends Check {
         }
 
         private Optional<DatabaseEnd> findStoredData(ClusterState seen) {
-            if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
                 return Optional.empty();
             }
             var id = health.withPeerUrl(peerUrl).map(Member::id);
             return seen.data(pod.host())
-                    .filter(data -> id.isPresent() && id.equals(data.wal().map(HostView.WalIdentity::member)))
+                    .filter(data -> id.isPresent() && id.equals(data.wal().map(WalIdentity::member)))
                     .flatMap(HostView.DataDirectory::database)
                     .filter(stored -> stored.revision() >= revision
                             && stored.members().stream().anyMatch(one -> id.equals(Optional.of(one.id()))));

@@ -49,7 +49,7 @@ public sealed interface RecoveryCheck extends Check {
             if (seen.answeringAs(member).isPresent()) {
                 return Verdict.never(host + " answers again, so there may be nothing to recover");
             }
-            return seen.health() instanceof ClusterHealth.NoQuorum
+            return ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum
                             && seen.answered().isEmpty()
                     ? compareByFiles(seen)
                     : VerdictFactory.checkWithQuorum(seen, health -> compareByAnswers(new Copies(seen, health)));

@@ -141,7 +141,7 @@ public sealed interface RestartCheck extends Check {
         }
 
         public List<String> findMissingUnits(ClusterState seen) {
-            var found = DependentUnits.findOnHost(host, seen);
+            var found = seen.dependentUnits(host);
             Predicate<DependentUnits.Unit> isBack =
                     unit -> starting.contains(unit.name()) ? unit.isUp() : unit.state() == DependentUnits.State.RUNNING;
             return units().stream()

@@ -1,8 +1,8 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.settings.ManifestEdits;
 import dev.quorate.core.settings.SettingNames;
@@ -63,7 +63,7 @@ record SettingsCopy(String precondition, String command, boolean isExact) {
         }
         var read = HostShell.command("printf '%s\\n' \"$(cat", file.path()) + ")\"";
         var parts = List.of(read + edit, HostShell.command("printf '%s\\n'", wanted.toArray(String[]::new)));
-        var fits = read + " | sha256sum | grep -q " + Fingerprint.sha256(String.join("\n", own) + "\n")
+        var fits = read + " | sha256sum | grep -q " + Sha256.of(String.join("\n", own) + "\n")
                 + HostShell.command(" || { echo", file.path() + " has changed since the preview.") + "; false; }";
         return Optional.of(
                 new SettingsCopy(HostShell.asRoot(write.host(), fits).getFirst(), append(write, parts), true));

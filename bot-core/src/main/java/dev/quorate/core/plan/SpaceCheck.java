@@ -248,7 +248,7 @@ public sealed interface SpaceCheck extends Check {
     String BACK = "etcd has raised the alarm NOSPACE again. " + STILL_FULL;
 
     private static boolean isFull(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health && health.isFull();
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && health.isFull();
     }
 
     /// A read through the quorum shows that the member has applied all that it missed.

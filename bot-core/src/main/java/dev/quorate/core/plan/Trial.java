@@ -66,7 +66,7 @@ public final class Trial {
 
     /// Returns the endpoint at which to try the bot's login, if a step needs it and the cluster has a leader.
     public Optional<Url> administration() {
-        return seen.health() instanceof ClusterHealth.Clear health && needs.contains(new Need.Administration())
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && needs.contains(new Need.Administration())
                 ? seen.answeringAs(health.leader()).map(leader -> leader.endpoint())
                 : Optional.empty();
     }
@@ -191,7 +191,7 @@ public final class Trial {
     /// A disaster plan does not go on with the members that report the alarm now.
     private boolean isBlockedByAlarm(Alarm.Kind kind) {
         return plan.risk() != Risk.DISASTER
-                && seen.health() instanceof ClusterHealth.Clear health
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.alarms().stream().anyMatch(alarm -> alarm.kind() == kind)
                 && remainingEffects.stream()
                         .noneMatch(effects -> effects.explains().contains(new Effects.Fact.Alarms(kind)));

@@ -19,7 +19,7 @@ final class VerdictFactory {
     private VerdictFactory() {}
 
     static Verdict checkWithQuorum(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear -> question.apply(clear);
             // The diagnosis of a halted run explains several members better than a list of their answers.
             case ClusterHealth.NoQuorum(var findings) ->

@@ -7,9 +7,11 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.WalIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,12 +86,12 @@ public sealed interface VolumeCheck extends Check {
             });
         }
 
-        private Verdict checkCopy(ClusterState seen, HostView.WalIdentity wal, DatabaseEnd database, Copy copy) {
+        private Verdict checkCopy(ClusterState seen, WalIdentity wal, DatabaseEnd database, Copy copy) {
             if (!wal.cluster().equals(cluster)) {
                 return halt("the data on " + host + " belongs to cluster " + wal.cluster()
                         + ", which the card did not name");
             }
-            if (copy.isEmpty() || copy.timeline() == Copy.Timeline.CURRENT) {
+            if (copy.isEmpty() || copy.timeline() == HistoryBreak.Timeline.CURRENT) {
                 return halt(host + " has " + copy.words() + ", and none of the data that the cluster has lost");
             }
             var isVoter = database.members().stream().anyMatch(one -> one.id().equals(wal.member()) && !one.learner());
@@ -139,12 +141,12 @@ public sealed interface VolumeCheck extends Check {
             }
             var restored = Copy.atRevision(cluster, revision, seen.lineage());
             return Copy.of(data, seen.lineage())
-                    .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT && copy.mayBeAheadOf(restored))
+                    .filter(copy -> copy.timeline() != HistoryBreak.Timeline.CURRENT && copy.mayBeAheadOf(restored))
                     .map(Copy::words)
                     .or(() -> new KeptCopies(seen)
                             .recoverableCopies()
                             .filter(aside -> aside.host().equals(host)
-                                    && Copy.of(aside, seen.lineage()).timeline() != Copy.Timeline.CURRENT
+                                    && Copy.of(aside, seen.lineage()).timeline() != HistoryBreak.Timeline.CURRENT
                                     && Copy.of(aside, seen.lineage()).isAheadOf(restored))
                             .map(aside -> "revision " + aside.revision() + " in " + aside.path())
                             .findFirst())

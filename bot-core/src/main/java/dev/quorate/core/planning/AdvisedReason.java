@@ -84,7 +84,7 @@ public record AdvisedReason(PlanFactory planning, ParsedCommand.PlanRequest requ
     private static String identify(Target target, ClusterState seen) {
         var hosts = HostFinder.findMeant(seen, target);
         var host = hosts.size() == 1 ? new Target(hosts.getFirst().value()) : target;
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             for (var candidate : List.of(target, host)) {
                 if (candidate.in(health, Map.of()) instanceof Target.One(var member)) {
                     return member.id().hex();

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.V2Backups;
@@ -28,14 +29,14 @@ public final class ClusterIdGuard {
 
     /// Without a quorum, the id is read from the logs on the hosts.
     public static Optional<Refusal> findRefusal(ClusterState seen) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear ->
                 isOwnId(seen, clear.id()) ? Optional.empty() : Optional.of(refuseForeignId(seen, clear.id()));
             case ClusterHealth.NoQuorum _
             when SplitBrain.detect(seen).isPresent() && findHostWithOwnWal(seen).isPresent() -> Optional.empty();
             case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
-                        .filter(host -> !seen.holdsForeignRestore(host.address()))
+                        .filter(host -> !new RestoredData(seen).holdsForeignRestore(host.address()))
                         .flatMap(host -> Lineage.logOn(host)
                                 .filter(id -> !isOwnId(seen, id)
                                         && new V2Backups(seen)
@@ -57,7 +58,7 @@ public final class ClusterIdGuard {
     /// put it on record as the cluster's id.
     static Planned refuseIfForeign(Planned planned, ClusterState seen) {
         if (!(planned instanceof Plan plan
-                && seen.health() instanceof ClusterHealth.Clear health
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && plan.acceptedLoss().isEmpty()
                 && !plan.onlyStops()
                 && plan.clusterId().equals(health.id())
@@ -95,7 +96,8 @@ public final class ClusterIdGuard {
                 RefusalCode.CLUSTER_MISMATCH,
                 seen,
                 why,
-                seen.lineage().continuity() instanceof Continuity.Broken && seen.health() instanceof ClusterHealth.Clear
+                seen.lineage().continuity() instanceof Continuity.Broken
+                                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                         ? remedy.orCommand(
                                 "If somebody restored or rebuilt it, let me compare it with the copies of its data.",
                                 BotCommand.DIAGNOSE)

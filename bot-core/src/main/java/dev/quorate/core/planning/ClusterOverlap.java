@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.observe.access.MachineIdentity;
 import java.util.Collections;
 import java.util.List;
@@ -97,9 +98,9 @@ public sealed interface ClusterOverlap {
     /// One cluster has one leader in a term, and its revision, which is read linearizably, never goes back. The
     /// three observations were taken in this order; `between` is at the other entry.
     static boolean haveDiverged(ClusterState first, ClusterState between, ClusterState last) {
-        return first.health() instanceof ClusterHealth.Clear before
-                && between.health() instanceof ClusterHealth.Clear other
-                && last.health() instanceof ClusterHealth.Clear after
+        return ClusterHealth.of(first) instanceof ClusterHealth.Clear before
+                && ClusterHealth.of(between) instanceof ClusterHealth.Clear other
+                && ClusterHealth.of(last) instanceof ClusterHealth.Clear after
                 && (other.revision() < before.revision()
                         || other.revision() > after.revision()
                         || (!termAndLeader(before).equals(termAndLeader(other))
@@ -133,7 +134,7 @@ public sealed interface ClusterOverlap {
     }
 
     private static Set<ClusterId> clusterIds(ClusterState seen) {
-        var inLogs = reachedHosts(seen).flatMap(host -> host.wal().stream()).map(HostView.WalIdentity::cluster);
+        var inLogs = reachedHosts(seen).flatMap(host -> host.wal().stream()).map(WalIdentity::cluster);
         return Stream.concat(answeringIds(seen).stream(), inLogs).collect(Collectors.toSet());
     }
 

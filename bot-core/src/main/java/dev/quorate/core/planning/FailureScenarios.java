@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.runner.TransferProgress;
@@ -78,7 +79,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
         return transform(
                 FailureScenarios::asRefused,
                 this::wipeIfMember,
-                List.of(seen.snapshot().orElse(supposed)));
+                List.of(SnapshotCatalog.of(seen).latestToRestore().orElse(supposed)));
     }
 
     private ClusterState transform(

@@ -72,12 +72,12 @@ record KeyRequestReader(
     Result read(ParsedCommand.PlanRequest request, ClusterState seen, Consumer<String> progress)
             throws InterruptedException {
         if (!isNeededFor(request)
-                || !(seen.health() instanceof ClusterHealth.Clear health)
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || !health.isAll(Generation.V3)
                 || ClusterIdGuard.findRefusal(seen).isPresent()) {
             return new Read(seen, Optional.empty());
         }
-        var endpoint = seen.findHealthyVoter(health);
+        var endpoint = health.findHealthyVoter(seen);
         if (endpoint.isEmpty()) {
             return new Read(seen, Optional.empty());
         }

@@ -2,6 +2,7 @@ package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.Purpose;
@@ -34,8 +35,7 @@ record ObservedRequest(RequestPlanner bot, Requester requester, RequestedSnapsho
 
     Plan addNames(Plan plan) {
         var cluster = requester.cluster();
-        return cluster.inventory()
-                .podNames()
+        return PodNames.of(cluster.inventory())
                 .addTo(cluster.names().memberNames().addTo(plan));
     }
 

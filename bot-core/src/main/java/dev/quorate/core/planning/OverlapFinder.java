@@ -60,7 +60,7 @@ public record OverlapFinder(Clock clock) {
                     .forEach(pairs::add);
         }
         var serving = all.stream()
-                .filter(one -> one.entry().seen().health() instanceof ClusterHealth.Clear)
+                .filter(one -> ClusterHealth.of(one.entry().seen()) instanceof ClusterHealth.Clear)
                 .map(ObservedCluster::name)
                 .collect(Collectors.toSet());
         pairs.removeIf(pair -> pair.isUnsure() && !serving.containsAll(List.of(pair.earlier(), pair.later())));

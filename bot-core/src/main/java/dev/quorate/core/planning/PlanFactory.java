@@ -76,10 +76,10 @@ public record PlanFactory(List<Runbook> runbooks, KeyWorkQueue keyWork) {
                         RefusalCode.UNSUPPORTED_INSTALLATION,
                         what,
                         "Its etcd is run by " + manager.word() + ", which would undo my changes.",
-                        manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));
+                        manager.instead(runbook.name(), ClusterHealth.of(seen) instanceof ClusterHealth.Clear)));
     }
 
     static Optional<Distribution> findManagingDistro(Inventory cluster, ClusterState seen) {
-        return cluster.manager().or(() -> Distribution.detect(seen));
+        return cluster.manager().or(() -> Distribution.detect(seen.hosts()));
     }
 }

@@ -101,7 +101,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
         if (SlowBotDetector.missedAnyAnswer(seen)) {
             return new BotTooSlow();
         }
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return new NoQuorum();
         }
         var another = ClusterIdGuard.findRefusal(seen);

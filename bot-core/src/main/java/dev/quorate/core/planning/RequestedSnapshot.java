@@ -3,6 +3,7 @@ package dev.quorate.core.planning;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.survey.Survey;
@@ -47,7 +48,7 @@ record RequestedSnapshot(ParsedCommand.PlanRequest asked, SnapshotProvider.Ready
     /// leader. The plan and the commands for a person then both name that copy.
     ClusterState protectClients(ClusterState seen, EtcdReader etcd) throws IOException {
         var file = exactSlots().get(SLOT) instanceof Ask.ForName(var word)
-                ? Survey.findFile(seen, word).filter(seen.catalog()::isOnDisk)
+                ? Survey.findFile(seen, word).filter(SnapshotCatalog.of(seen)::isOnDisk)
                 : Optional.<Snapshot>empty();
         var known = seen.lineage().clients();
         var clients = known.withLogin(known.mustLogIn() || SnapshotLogin.isRequiredNow(seen.snapshots()));
@@ -73,7 +74,9 @@ record RequestedSnapshot(ParsedCommand.PlanRequest asked, SnapshotProvider.Ready
     Optional<Refusal> askAboutLatest(ClusterState seen) {
         if (asked.slots().get(SLOT) instanceof Ask.ForName(var word) && word.equalsIgnoreCase("latest")) {
             return LatestRestoreGuard.findRefusal(
-                    seen, Survey.chooseRestore(seen), supplied.fileName().flatMap(seen.catalog()::findByName));
+                    seen,
+                    Survey.chooseRestore(seen),
+                    supplied.fileName().flatMap(SnapshotCatalog.of(seen)::findByName));
         }
         return Optional.empty();
     }

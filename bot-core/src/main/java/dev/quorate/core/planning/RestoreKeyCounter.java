@@ -27,10 +27,10 @@ record RestoreKeyCounter(EtcdReader etcd, KeyWorkQueue.Asker keyWork) {
     /// Returns any other plan as it is.
     Plan addTo(Plan plan, ClusterState seen) throws InterruptedException {
         var file = plan.actions(Action.SendSnapshot.class).findFirst();
-        if (file.isEmpty() || !(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (file.isEmpty() || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return plan;
         }
-        var endpoint = seen.findHealthyVoter(health);
+        var endpoint = health.findHealthyVoter(seen);
         var words = endpoint.isPresent()
                 ? describe(Path.of(file.get().fileName()), endpoint.get())
                 : "I could not count" + UNCOUNTED + ".";

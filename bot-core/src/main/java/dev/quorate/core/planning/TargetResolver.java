@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.observe.access.HostNames;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
@@ -56,7 +57,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
     private Target resolve(Target word) throws InterruptedException {
         var typed = findPod(word.word()).map(pod -> new Target(pod.value())).orElse(word);
         var host = resolveHost(typed);
-        if (!(seen.health() instanceof ClusterHealth.Clear health)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || health.members().stream().anyMatch(member -> member.name().equalsIgnoreCase(typed.word()))) {
             return host;
         }
@@ -140,16 +141,16 @@ public record TargetResolver(HostNames names, ClusterState seen) {
 
     /// Messages call a pod by its own name, also one that is left only in the member list.
     private Optional<Address> findPod(String word) {
-        var listed = seen.health() instanceof ClusterHealth.Clear health
+        var listed = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? health.members().stream().map(Member::address)
                 : Stream.<Address>empty();
-        var podNames = names.configured().podNames();
+        var podNames = PodNames.of(names.configured());
         return podNames.findPod(word, Stream.concat(listed, endpoints().map(Url::address)));
     }
 
     /// A member's own name may be the name of another member's host. Then the runbook decides.
     private boolean namesOtherMember(Target typed, Address host) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.members().stream()
                         .anyMatch(member -> member.name().equalsIgnoreCase(typed.word()) && !member.isAt(host));
     }

@@ -5,12 +5,10 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.notice.PodNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// One cluster as the configuration names it. Only these endpoints and hosts are ever dialed: addresses that
 /// a member list advertises are data. `id` is the cluster id that the configuration pins, if it does.
@@ -58,15 +56,6 @@ public record Inventory(
     /// Returns the same hosts, with the members at these endpoints.
     public Inventory withEndpoints(List<Url> members) {
         return new Inventory(name, members, List.copyOf(hosts()), rooms, id, manager, renewalCommand, isStatefulSet);
-    }
-
-    /// Returns how messages name the hosts of these clusters.
-    public static PodNames podNamesOf(Stream<Inventory> clusters) {
-        return PodNames.of(clusters.filter(Inventory::isStatefulSet).flatMap(cluster -> cluster.hosts().stream()));
-    }
-
-    public PodNames podNames() {
-        return podNamesOf(Stream.of(this));
     }
 
     public Set<Address> hosts() {

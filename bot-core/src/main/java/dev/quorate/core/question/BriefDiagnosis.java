@@ -63,7 +63,8 @@ public record BriefDiagnosis(ClusterState seen, Advice advice) {
     }
 
     private boolean isOutage() {
-        return !(seen.health() instanceof ClusterHealth.Clear) && advice.first().isPresent();
+        return !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)
+                && advice.first().isPresent();
     }
 
     public Report.Row headline() {
@@ -74,7 +75,7 @@ public record BriefDiagnosis(ClusterState seen, Advice advice) {
     /// has its quorum and its data. Any other may have conditions, or cost writes.
     public Optional<Cure.Command> findPlainCure() {
         var faults = listFaults().stream().filter(Findings::affectsHealth).toList();
-        var isPlain = seen.health() instanceof ClusterHealth.Clear
+        var isPlain = ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && faults.size() == 1
                 && faults.getFirst().subject() instanceof Subject.Host
                 && advice.nextStep().size() == 1;

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.certificates.CertificateExpiry.Kind;
@@ -89,7 +90,7 @@ record CertificatesQuestion() implements Question {
     /// What is alike on all members gets one row. The next to expire comes first.
     private static List<Row> listRows(List<CertificateExpiry> all, ClusterState seen) {
         var members = Stream.concat(
-                        seen.voterHosts().stream(),
+                        TrustedMemberList.voterHosts(seen).stream(),
                         ObservedMember.all(seen).stream().map(ObservedMember::host))
                 .map(Address::value)
                 .collect(Collectors.toSet());
@@ -130,7 +131,7 @@ record CertificatesQuestion() implements Question {
 
     /// A port that is left out must not pass for one that is in order.
     private static List<String> describeUnread(ClusterState seen, List<CertificateExpiry> all) {
-        var members = seen.lastMemberList();
+        var members = TrustedMemberList.of(seen).members();
         var words = new LinkedHashSet<String>();
         for (var view : seen.endpoints()) {
             var host = seen.nameOf(view);

@@ -158,7 +158,7 @@ public record DiagnoseQuestion() implements Question {
     private static List<Finding> addRecentWarnings(List<Finding> found, ClusterState seen) {
         var faults = found.stream().filter(Findings::affectsHealth).toList();
         var isSerious = faults.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL)
-                || !(seen.health() instanceof ClusterHealth.Clear clear
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                         && clear.downVoters().isEmpty());
         var hasCause = faults.stream().anyMatch(finding -> !Findings.isOnlySymptom(finding));
         var isExplained =

@@ -104,7 +104,7 @@ public record HealthQuestion() implements Question {
     }
 
     private static String describeData(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return "";
         }
         var compared = switch (DataComparison.of(seen, clear)) {

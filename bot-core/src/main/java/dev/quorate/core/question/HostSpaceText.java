@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -84,7 +85,7 @@ record HostSpaceText(ClusterState seen) {
     /// Whether every member's disk was read, and neither a disk nor etcd's memory needs an explanation.
     private boolean hasPlentyOfRoom(List<DiskUsage> disks) {
         var read = disks.stream().map(usage -> usage.host().address()).toList();
-        return read.containsAll(seen.voterHosts())
+        return read.containsAll(TrustedMemberList.voterHosts(seen))
                 && cures().isEmpty()
                 && disks.stream()
                         .noneMatch(usage -> usage.isFilling() || usage.disk().usedPercent() >= DETAILED_FROM_PERCENT)

@@ -21,7 +21,7 @@ record MemberTable(ClusterState seen) {
     private record Entry(String state, String where, List<String> facts) {}
 
     List<Report.Row> rows() {
-        var entries = seen.health() instanceof ClusterHealth.Clear clear
+        var entries = ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 ? clear.members().stream()
                         .sorted(Comparator.comparing(Member::endpoint))
                         .map(member -> toEntry(clear, member))

@@ -39,7 +39,7 @@ record MembersQuestion() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var rows = new ArrayList<Report.Row>();
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             var leader = clear.member(clear.leader()).map(one -> " The leader is " + one.where() + ".");
             rows.add(Report.Row.headline(seen.name() + " (cluster " + clear.id() + ") has "
                     + Amounts.count(clear.members().size(), "member") + "." + leader.orElse("")));

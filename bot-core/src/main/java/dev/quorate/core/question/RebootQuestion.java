@@ -59,7 +59,7 @@ public record RebootQuestion() implements Question {
         if (hosts.size() == 1) {
             return Optional.of(hosts.getFirst());
         }
-        return seen.health() instanceof ClusterHealth.Clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? Optional.empty()
                 : Optional.of(new Address(target.word()));
     }

@@ -81,7 +81,7 @@ public record RebootWarning(List<Address> hosts, RebootReason reason, ClusterSta
 
     /// Whether etcd answers on the host, or a member there votes.
     public static boolean isUp(Address host, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 ? seen.isServingAt(host)
                         || clear.members().stream().anyMatch(member -> member.isAt(host) && clear.healthy(member))
                 : seen.findAnswerAt(host).isPresent();

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.facts.ConfiguredSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -88,8 +89,10 @@ public record SettingQuestion(SettingRequest request) implements Question {
                     Row.headline("etcd 2 has no setting " + flag + "."),
                     Row.text("It keeps its keys in memory, without a quota and without a history to compact.")));
         }
-        var learners = seen.lastMemberList().stream().filter(Member::learner).map(Member::address);
-        var hosts = Stream.concat(seen.voterHosts().stream(), learners)
+        var learners = TrustedMemberList.of(seen).members().stream()
+                .filter(Member::learner)
+                .map(Member::address);
+        var hosts = Stream.concat(TrustedMemberList.voterHosts(seen).stream(), learners)
                 .distinct()
                 .sorted(Comparator.comparing(Address::value))
                 .toList();
@@ -217,7 +220,7 @@ public record SettingQuestion(SettingRequest request) implements Question {
 
     /// A URL with one member's address is wrong on the others.
     private static String withOwnAddress(String value, ConfiguredSetting setting) {
-        return setting.seen().voterHosts().stream()
+        return TrustedMemberList.voterHosts(setting.seen()).stream()
                 .map(host -> "//" + host + ":")
                 .reduce(value, (urls, other) -> urls.replace(other, "//" + setting.host() + ":"));
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRiskDetector;
 import dev.quorate.core.detect.pod.PreStopHook;
@@ -35,7 +36,7 @@ record SettingRollout(ClusterState seen) {
                 .ifPresent(doubt -> rows.add(Row.text(doubt + " Check that first.")));
         var automatic = describeRestartOnEdit();
         automatic.map(Row::text).ifPresent(rows::add);
-        if (automatic.isPresent() && seen.voterHosts().size() < 3) {
+        if (automatic.isPresent() && TrustedMemberList.voterHosts(seen).size() < 3) {
             rows.add(Row.text("With fewer than three members, each restart is an outage."));
         }
         rows.addAll(edits);
@@ -43,7 +44,7 @@ record SettingRollout(ClusterState seen) {
         if (obstacle.isPresent()) {
             return Reports.endWithCommand(rows, "First see what is wrong:", BotCommand.DIAGNOSE.typed());
         }
-        if (seen.health() instanceof ClusterHealth.Clear clear && clear.isFull()) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear && clear.isFull()) {
             rows.add(Row.text(
                     "The alarm NOSPACE outlasts the restart. Writes are refused until `free space` disarms it."));
         }
@@ -56,12 +57,14 @@ record SettingRollout(ClusterState seen) {
 
     /// The members' command lines show that without a login, too.
     boolean isKubeadm() {
-        return StaticPod.isOnAnyHost(seen)
-                || Launch.sharedIn(seen).map(Launch::kind).equals(Optional.of(Launch.Kind.KUBEADM));
+        return StaticPod.isOnAnyHost(seen.hosts())
+                || Launch.sharedBy(seen.exam().endpoints().values())
+                        .map(Launch::kind)
+                        .equals(Optional.of(Launch.Kind.KUBEADM));
     }
 
     private Optional<String> findObstacle() {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return Optional.of("I see no quorum in " + seen.name() + ".");
         }
         return clear.voters().stream()

@@ -68,13 +68,13 @@ record SnapshotsQuestion() implements Question {
                 .forEach(one -> rows.add(Row.text(one.words() + ", from " + Utc.day(one.at()))));
         rows.add(Row.text("etcd 2 has no snapshots, so I run `etcdctl backup` on a member's host. Such a backup is lost"
                 + " with that disk, unless you copy it to another machine."));
-        return seen.health() instanceof ClusterHealth.Clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? Reports.endWithCommand(rows, "To take one now:", "save snapshot")
                 : Reports.endWithCommand(rows, "To see what brings the cluster back:", "diagnose");
     }
 
     private static Report listCatalog(ClusterState seen) {
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         var all = catalog.all();
         var newest = all.stream().filter(one -> !one.isReplayed()).findFirst();
         var rows = new ArrayList<Row>();
@@ -112,11 +112,11 @@ record SnapshotsQuestion() implements Question {
         if (all.size() > shown.size()) {
             rows.add(Row.text("Older ones not shown: " + (all.size() - shown.size()) + "."));
         }
-        if (all.isEmpty() || !(seen.health() instanceof ClusterHealth.Clear)) {
+        if (all.isEmpty() || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             rows.add(Row.text(
                     "Backups from other tools appear here only after you have named them in `restore cluster from`."));
         }
-        if (!(seen.health() instanceof ClusterHealth.Clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             return Reports.endWithCommand(
                     rows,
                     "A restore loses every write since its " + (log.spans().isEmpty() ? "snapshot" : "moment")

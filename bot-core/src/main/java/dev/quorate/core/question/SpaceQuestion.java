@@ -49,7 +49,7 @@ record SpaceQuestion() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return reportUnknown(seen, "I see no member with a quorum", "diagnose");
         }
         var source = MemberDatabase.ofVoters(seen, health).stream()

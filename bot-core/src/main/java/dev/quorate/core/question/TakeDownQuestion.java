@@ -4,6 +4,7 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -51,10 +52,14 @@ public record TakeDownQuestion(List<Target> members) implements Question {
         if (named.isEmpty() && !members.isEmpty()) {
             return RebootQuestion.reportUnknownHost(members.getFirst(), List.of(seen));
         }
-        var hosts =
-                named.isEmpty() ? seen.voterHosts().stream().distinct().sorted().toList() : named;
+        var hosts = named.isEmpty()
+                ? TrustedMemberList.voterHosts(seen).stream()
+                        .distinct()
+                        .sorted()
+                        .toList()
+                : named;
         var down = hosts.stream()
-                .filter(host -> seen.voterHosts().contains(host) && !RebootWarning.isUp(host, seen))
+                .filter(host -> TrustedMemberList.voterHosts(seen).contains(host) && !RebootWarning.isUp(host, seen))
                 .toList();
         if (hosts.size() == 1 && down.isEmpty()) {
             return toText(hosts.getFirst(), seen).toReport(planner);

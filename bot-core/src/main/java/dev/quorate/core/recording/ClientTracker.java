@@ -48,7 +48,7 @@ final class ClientTracker {
     /// Adds a new reading, or else the last one. A poll reads only from time to time, and never during an outage.
     ClusterState addClients(ClusterState seen, EtcdReader etcd, boolean isPoll) {
         var known = parse(store.metadata(HistoryMarks.OWNER, keyOf(seen.name())).orElse(""));
-        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var hasQuorum = ClusterHealth.of(seen) instanceof ClusterHealth.Clear;
         var mayRead = !isPoll || (hasQuorum && isDue(seen.name(), known));
         var read = mayRead ? readClients(seen, new ClientsReader(etcd), known) : known;
         // The listing of snapshots knows of a login at once, and the disks may not last until the next reading.
@@ -62,7 +62,7 @@ final class ClientTracker {
     /// A cluster that has lost its data still has its clients, and they still have to log in.
     private Clients readClients(ClusterState seen, ClientsReader reader, Clients known) {
         lastReads.put(seen.name(), clock.elapsed());
-        var isIntact = seen.health() instanceof ClusterHealth.Clear
+        var isIntact = ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && !(seen.lineage().continuity() instanceof Continuity.Broken);
         return reader.read(seen)
                 .filter(read -> isIntact || !read.isUnknown())

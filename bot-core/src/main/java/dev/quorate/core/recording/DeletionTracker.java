@@ -48,7 +48,7 @@ record DeletionTracker(Outbox store) {
     ClusterState update(ClusterState seen, EtcdReader etcd) {
         var now = KeyLoss.history(seen).map(KeyHistory::now).orElse(null);
         if (now == null
-                || !(seen.health() instanceof ClusterHealth.Clear health)
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || seen.lineage().continuity().openBreak().isPresent()
                 || !seen.lineage().current().orElse(health.id()).equals(health.id())) {
             return seen;
@@ -100,7 +100,7 @@ record DeletionTracker(Outbox store) {
         if (10 * now.keys() < 9 * (countUnleased(fall.before()) - fall.after().keys())) {
             return false;
         }
-        var read = seen.findHealthyVoter(health)
+        var read = health.findHealthyVoter(seen)
                 .flatMap(url -> etcd.readKeys(url, READ_DEADLINE, keys -> keys.read(fall.sample(), KeySpace.NOW)));
         return read.orElse(null) instanceof KeySpace.Lookup.Found(var found)
                 && 10 * found.size() >= 9 * fall.sample().size();

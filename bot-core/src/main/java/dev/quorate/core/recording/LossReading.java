@@ -78,7 +78,7 @@ record LossReading(
             var result = mark.isEmpty() ? checker.begin(seen) : checker.check(mark.get(), seen, isUndisturbed);
             if (result instanceof HistoryChecker.Continues
                     && !hadBreak
-                    && seen.health() instanceof ClusterHealth.Clear health) {
+                    && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
                 var forgotten = HistoryMark.ofForgottenMember(seen, health);
                 if (forgotten.isPresent()) {
                     return checker.noteBreak(forgotten.get(), HistoryBreak.Sign.UNSTARTED_MEMBER, seen);
@@ -99,7 +99,7 @@ record LossReading(
                             0,
                             span.last().at()));
             return Stream.concat(seen.before().stream(), logged)
-                    .filter(last -> seen.health() instanceof ClusterHealth.Clear health
+                    .filter(last -> ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                             && last.cluster().equals(health.id())
                             && last.cluster().equals(known.sighting().cluster())
                             && !last.at().isBefore(known.sighting().at())

@@ -1,7 +1,7 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Sha256;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,6 +21,6 @@ public record Machine(String id, String installation) {
         var settings = Stream.of("ETCD_NAME", "ETCD_INITIAL_CLUSTER_TOKEN", "ETCD_INITIAL_ADVERTISE_PEER_URLS")
                 .map(name -> unit.setting(name).orElse(""))
                 .toList();
-        return Optional.of(new Machine(id, Fingerprint.sha256(unit.name() + settings)));
+        return Optional.of(new Machine(id, Sha256.of(unit.name() + settings)));
     }
 }

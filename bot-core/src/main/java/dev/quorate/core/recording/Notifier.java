@@ -7,12 +7,12 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNameShortener;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
@@ -52,7 +52,7 @@ public final class Notifier {
 
     public Notifier(Outbox outbox, Clock clock, List<? extends ClusterReader> clusters) {
         this.clusters = List.copyOf(clusters);
-        shortener = new PodNameShortener(Inventory.podNamesOf(clusters.stream().map(ClusterReader::inventory)));
+        shortener = new PodNameShortener(PodNames.ofClusters(clusters.stream().map(ClusterReader::inventory)));
         this.outbox = outbox;
         this.clock = clock;
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.survey.MissingDataRestores;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.keys.PastKeys;
@@ -76,15 +77,16 @@ public final class ReturnedKeysChecker {
         var began = clock.elapsed();
         if (open == null
                 || seen.hosts().isEmpty()
-                || !(seen.health() instanceof ClusterHealth.Clear health)
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || health.revision() <= 1
                 || began.compareTo(pausedUntil.getOrDefault(seen.name(), began)) < 0) {
             return seen;
         }
         var reach = new MissingDataRestores(Survey.of(seen))
                 .findToCompare()
-                .filter(best -> open.includes(best, seen) && seen.catalog().isOnDisk(best.snapshot()));
-        if (reach.isEmpty() || seen.findHealthyVoter(health).isEmpty()) {
+                .filter(best -> best.isInHistoryLostAt(open, seen)
+                        && SnapshotCatalog.of(seen).isOnDisk(best.snapshot()));
+        if (reach.isEmpty() || health.findHealthyVoter(seen).isEmpty()) {
             return seen;
         }
         pausedUntil.put(seen.name(), began.plus(LIMIT));
@@ -101,7 +103,7 @@ public final class ReturnedKeysChecker {
         try {
             var open = seen.lineage().continuity().openBreak().orElseThrow();
             var comparer = new RestoreComparer(cluster.etcd());
-            var endpoint = seen.findHealthyVoter(health).orElseThrow();
+            var endpoint = health.findHealthyVoter(seen).orElseThrow();
             // Under the old id, a later write may just as well have come on top of an older value.
             var overlap = new RestoreComparer.Overlap(
                     Math.min(reach.revision(), open.fork().firstLost() - 1),

@@ -189,7 +189,7 @@ public final class RevisionTracker {
     /// A check needs a quorum that no open run has started on trial. Do not start tracking a cluster whose id we do
     /// not accept.
     private static boolean canCheck(ClusterState seen, Memory memory) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && memory.rebuilding().stream().noneMatch(run -> run.mayBeOnTrial(health))
                 && (memory.mark().isPresent() || memory.lineage().accepts(health.id()));
     }
@@ -216,7 +216,8 @@ public final class RevisionTracker {
     /// Ends the retirement of each host that a cluster with its own data lists again. Returns whether there is one.
     private synchronized boolean noteRejoined(ClusterState seen, Lineage lineage) {
         var rejoined = lineage.trail().retirements().entrySet().stream()
-                .filter(one -> seen.at().isAfter(one.getValue().at()) && !seen.isKnownNonMember(one.getKey()))
+                .filter(one -> seen.at().isAfter(one.getValue().at())
+                        && !ClusterHealth.of(seen).isKnownNonMember(one.getKey()))
                 .toList();
         for (var one : rejoined) {
             var trail = marks.readTrail(seen.name())
@@ -318,7 +319,7 @@ public final class RevisionTracker {
 
     /// Where the keys can never be read, a lower revision must still show.
     private synchronized void saveUnchecked(ClusterState seen, Memory memory) {
-        if (seen.health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && memory.lost().isEmpty()
                 && memory.mark()
                         .flatMap(mark -> mark.findContradiction(seen, health))
@@ -368,7 +369,7 @@ public final class RevisionTracker {
                 memory.mark().map(mark -> mark.evidence().oldest().created()).orElse(Map.of());
         return seen.withBefore(before)
                 .withLineage(withHighest
-                        .withFoundersIn(seen)
+                        .withFoundersIn(seen.hosts())
                         .withContinuity(continuity)
                         .withOldestKeys(oldestKeys)
                         .withV2(earlier.map(HistoryMark::v2).orElse(V2Store.OFF)));

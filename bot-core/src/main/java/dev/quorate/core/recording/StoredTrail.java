@@ -133,7 +133,7 @@ record StoredTrail(
     StoredTrail withMachinesIn(ClusterState seen) {
         var known = new HashMap<>(machines);
         for (var host : seen.hosts()) {
-            if (seen.isServingAt(host.address()) && seen.health() instanceof ClusterHealth.Clear) {
+            if (seen.isServingAt(host.address()) && ClusterHealth.of(seen) instanceof ClusterHealth.Clear) {
                 Machine.of(host).ifPresent(machine -> known.put(host.address(), machine));
             }
         }

@@ -4,13 +4,14 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.WalResult;
@@ -116,7 +117,7 @@ class SimulatedHost {
         enabled = kind != Kind.SPARE;
         address = installation.addresses().apply(number);
         name = "node" + number;
-        machineId = Fingerprint.sha256("machine " + number).substring(0, 32);
+        machineId = Sha256.of("machine " + number).substring(0, 32);
         dropIns.put(installation.dropInPath(), cloudinitDropIn());
         reloadSystemd();
     }
@@ -245,7 +246,7 @@ class SimulatedHost {
     }
 
     String bootId() {
-        return Fingerprint.sha256(name + " boot " + bootCount).substring(0, 32);
+        return Sha256.of(name + " boot " + bootCount).substring(0, 32);
     }
 
     boolean cannotStart() {
@@ -304,7 +305,7 @@ class SimulatedHost {
                         own.logEnd(),
                         readDatabase(own)
                                 .map(stored -> stored.withBytes(databaseBytes)
-                                        .ownedBy(new HostView.WalIdentity(own.member, own.cluster))),
+                                        .ownedBy(new WalIdentity(own.member, own.cluster))),
                         Optional.of(own.readV2Writes()).filter(_ -> hasV2Clients())))
                 .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
     }
@@ -325,7 +326,7 @@ class SimulatedHost {
     }
 
     HostView.Facts facts(boolean withFocus) {
-        var wal = visibleData().map(own -> new HostView.WalIdentity(own.member, own.cluster));
+        var wal = visibleData().map(own -> new WalIdentity(own.member, own.cluster));
         var names = new TreeSet<>(dataDirEntries);
         wal.ifPresent(_ -> names.add("member"));
         dataSetAside.keySet().forEach(suffix -> names.add("member." + suffix));
@@ -366,7 +367,7 @@ class SimulatedHost {
                 restarts,
                 needsReload,
                 dropIns.entrySet().stream()
-                        .map(file -> new HostView.DropIn(file.getKey(), Fingerprint.sha256(file.getValue())))
+                        .map(file -> new HostView.DropIn(file.getKey(), Sha256.of(file.getValue())))
                         .sorted(Comparator.comparing(HostView.DropIn::fileName))
                         .toList(),
                 masked
@@ -381,7 +382,7 @@ class SimulatedHost {
                 masked ? "masked-runtime" : enabled ? "enabled" : "disabled",
                 Optional.empty(),
                 settingsFiles.entrySet().stream()
-                        .map(file -> new HostView.DropIn(file.getKey(), Fingerprint.sha256(file.getValue())))
+                        .map(file -> new HostView.DropIn(file.getKey(), Sha256.of(file.getValue())))
                         .toList(),
                 Optional.empty());
     }

@@ -1,10 +1,10 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
@@ -215,8 +215,7 @@ final class SimulatedRaft {
     }
 
     Member newMember(Url peerUrl, boolean learner) {
-        var id = MemberId.parse(
-                        Fingerprint.sha256(peerUrl + " " + membersAdded++).substring(0, 16))
+        var id = MemberId.parse(Sha256.of(peerUrl + " " + membersAdded++).substring(0, 16))
                 .orElseThrow();
         return Member.of(id, "", List.of(peerUrl), List.of(), learner);
     }

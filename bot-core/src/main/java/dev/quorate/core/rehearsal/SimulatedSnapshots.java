@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
@@ -27,7 +27,7 @@ final class SimulatedSnapshots {
         if (byFileName.containsKey(file)) {
             return new CallOutcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
-        var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
+        var sha256 = Sha256.of("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
         byFileName.put(
                 file,
                 Snapshot.of(clock.now(), "snapshots/" + file, bytes, sha256, revision)

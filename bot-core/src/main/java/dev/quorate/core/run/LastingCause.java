@@ -2,6 +2,7 @@ package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
@@ -67,7 +68,7 @@ public record LastingCause(Finding finding, boolean isCertain) {
     }
 
     private static boolean hasRebooted(RunProgress run, Address host, ClusterState seen) {
-        return !new FingerprintReader(seen.fingerprint())
+        return !new FingerprintReader(Fingerprint.of(seen))
                 .hasSameBootAs(run.plan().fingerprint(), host);
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.fingerprint.FingerprintReader;
@@ -17,6 +18,7 @@ import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.runner.Safeguard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,8 +35,6 @@ import java.util.stream.Stream;
 /// - Where the run holds etcd down, the steps since the mask run again, as far as they do not hold any more.
 /// - Elsewhere nothing of ours was lost.
 public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
-    /// Stands between the planned suffix and the boot id, in the name of data that is set aside again.
-    public static final String BOOT_INFIX = "-boot-";
 
     /// An approved step that runs again. `action` is the step's own, but never overwrites what that has set aside.
     public record RepeatedStep(int step, Check before, Action action, Check after) {}
@@ -95,7 +95,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                 .anyMatch(number -> hostEffectOf(number) == HostEffect.NO_DATA);
         return isSetAside
                         || !plan().fingerprint().hasLogOn(host)
-                        || new FingerprintReader(seen.fingerprint()).hasSameDataAs(plan().fingerprint(), host)
+                        || new FingerprintReader(Fingerprint.of(seen)).hasSameDataAs(plan().fingerprint(), host)
                 ? Optional.empty()
                 : Optional.of("its data directory no longer contains the same write-ahead log");
     }
@@ -104,7 +104,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     private boolean holdsMemberWal() {
         return seen.wal(host)
                 .filter(log -> log.cluster().equals(plan().clusterId()))
-                .filter(log -> !(seen.health() instanceof ClusterHealth.Clear health)
+                .filter(log -> !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                         || health.member(log.member()).isPresent())
                 .isPresent();
     }
@@ -132,7 +132,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
 
     private static boolean hasJoined(RunProgress run, Address host, ClusterState seen) {
         var plan = run.plan();
-        var withList = seen.health() instanceof ClusterHealth.Clear ? seen.fingerprint() : run.baseline();
+        var withList = ClusterHealth.of(seen) instanceof ClusterHealth.Clear ? Fingerprint.of(seen) : run.baseline();
         var added = plan.steps().subList(0, run.begun()).stream()
                 .flatMap(step -> step.action().adds().stream())
                 .reduce((_, later) -> later);
@@ -198,7 +198,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     /// A boot starts the survivor without force-new-cluster. It answers then, and waits for the others for ever.
     private boolean mayLackForceFlag(int number) {
         return actionOf(number).change() instanceof Change.StandAlone
-                && !(seen.health() instanceof ClusterHealth.Clear);
+                && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear);
     }
 
     /// A member that was to be given up has come back healthy. The check before the next step says so.
@@ -206,7 +206,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         var step = plan().step(maskStep);
         return step.risk() != Risk.DISASTER
                 && step.before() instanceof ClusterCheck.StillDown(var member)
-                && seen.health() instanceof ClusterHealth.Clear health
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.member(member).filter(health::healthy).isPresent();
     }
 
@@ -244,7 +244,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         return new Action.SetAside(
                 host,
                 aside.dataDirectory(),
-                aside.suffix() + BOOT_INFIX + bootId().substring(0, Math.min(8, bootId().length())));
+                aside.suffix() + Safeguard.BOOT_INFIX + bootId().substring(0, Math.min(8, bootId().length())));
     }
 
     /// Returns the last step that is done. A rename counts even if the boot came before its verification.

@@ -27,7 +27,7 @@ public final class TransientOutageFinder {
                 .map(HostView::address)
                 .filter(host -> reached.contains(host) || run.plan().podOn(host).isPresent())
                 .map(Address::value);
-        var members = seen.health() instanceof ClusterHealth.Clear health
+        var members = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? health.members().stream()
                         .filter(member -> !health.healthy(member) && wasHealthy(run, member))
                         .filter(member -> !isBeingRecreated(run, member))

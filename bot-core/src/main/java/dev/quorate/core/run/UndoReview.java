@@ -132,7 +132,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
     }
 
     private boolean servesAsVoter(Url peerUrl) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.healthyVoters().stream().anyMatch(voter -> voter.hasPeerUrl(peerUrl));
     }
 
@@ -142,7 +142,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
 
     /// An old disk may have returned to the host since the step. Once set aside, its data would not be reported again.
     private Result judgeSetAside(int number, Address host) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                         && Copies.isUnique(new Copies(seen, health).standing(host))
                 ? new Harmful(host + " holds data that the cluster lacks")
                 : judgeStop(number, host);
@@ -175,7 +175,9 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
             return new Harmless();
         }
         if (!hasServed(pod.host())) {
-            return seen.health() instanceof ClusterHealth.Clear ? new Harmless() : new Harmful("there is no quorum");
+            return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
+                    ? new Harmless()
+                    : new Harmful("there is no quorum");
         }
         // A rollout goes on once these pods are ready, and their leader could then overwrite a survivor.
         return seen.addresses().stream()
@@ -203,7 +205,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
     }
 
     private boolean isNeededForQuorum(Address host) {
-        return !(seen.health() instanceof ClusterHealth.Clear health)
+        return !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || health.healthyVoters().stream()
                         .filter(voter -> voter.isAt(host))
                         .anyMatch(voter -> !Arithmetic.of(health)
@@ -213,7 +215,7 @@ public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
     }
 
     private Result judgePeerUrl(MemberId id, Url old) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? health.member(id)
                         .filter(member -> health.healthy(member) && !member.hasPeerUrl(old))
                         .<Result>map(member -> new Harmful(

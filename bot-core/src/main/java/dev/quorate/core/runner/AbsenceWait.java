@@ -126,7 +126,7 @@ final class AbsenceWait {
     void onStepVerified(RunProgress run, ClusterState seen) {
         quorumTimer = Optional.empty();
         returnTimer = returnTimer.filter(time -> time.hasTimeLeft()
-                && !(seen.health() instanceof ClusterHealth.Clear
+                && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                         && TransientOutageFinder.findMissing(run, seen).isEmpty()));
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 
 /// Passes the actions of a run to [ClusterPorts], each once, and stops at the first one that does not succeed. It
 /// lets no action that can start etcd through without the gate.
-record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
+record ActionExecutor(Permit permit, ManagedCluster managed, StartCheck gate) {
 
     interface StartCheck {
         /// Returns the verdict that keeps the action from running now, if there is one. `current` is the
@@ -60,7 +60,7 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
                 lockIfStopped(action.effects().host().orElseThrow(), seen, deadline);
                 return new Blocked(action, objection.get());
             }
-            var actionResult = ports.execute(permit, action, seen, deadline, saving);
+            var actionResult = managed.ports().execute(permit, action, seen, deadline, saving);
             if (!(actionResult.outcome() instanceof CallOutcome.Done(var said))) {
                 return new Sent(actionResult);
             }
@@ -77,11 +77,11 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
         var focus = permit.plan().focus().stream()
                 .filter(known -> known.address().equals(host))
                 .findFirst();
-        var unit = ports.reader().hosts().observe(host, focus, deadline).unit();
+        var unit = managed.reader().hosts().observe(host, focus, deadline).unit();
         if (focus.isPresent()
                 && unit.filter(found -> found.stopped() && !found.isStartLocked())
                         .isPresent()) {
-            var _ = ports.execute(permit, Safeguard.lock(focus.get()), seen, deadline, _ -> true);
+            var _ = managed.ports().execute(permit, Safeguard.lock(focus.get()), seen, deadline, _ -> true);
         }
     }
 

@@ -2,32 +2,30 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.keys.KeyRestorer;
-import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.ElectionTimeout;
-import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.CallOutcome;
-import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.HostPort.ActionResult;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// The only holder of the ports that change one cluster and its hosts. It never hands them out. Each method that uses
 /// them takes a [Permit], and refuses what is not a step of that plan, the undo of a step, or a [Safeguard].
-/// Everybody else gets `reader()`.
 public final class ClusterPorts {
     /// Only a bug leads here. Nothing was sent.
     static final class ActionNotPermittedException extends IllegalStateException {
@@ -38,28 +36,25 @@ public final class ClusterPorts {
         }
     }
 
+    private final ClusterName cluster;
     private final EtcdPort etcd;
     private final HostPort hosts;
-    private final ReadOnlyCluster reader;
+    private final UnaryOperator<Url> urlToDial;
+    private final Function<ClusterState, String> explainUnclearHealth;
 
-    /// For a cluster whose inventory has the members' names already.
-    public ClusterPorts(Inventory inventory, EtcdPort etcd, HostPort hosts) {
-        this(etcd, hosts, new ReadOnlyCluster(inventory, etcd, hosts));
-    }
-
-    /// For a configured cluster, whose ports dial the configured names.
-    public ClusterPorts(Inventory configured, EtcdPort etcd, HostPort hosts, DnsResolver resolver) {
-        this(etcd, hosts, ReadOnlyCluster.of(configured, etcd, hosts, resolver));
-    }
-
-    private ClusterPorts(EtcdPort etcd, HostPort hosts, ReadOnlyCluster reader) {
+    /// - `urlToDial`: gives the configured name of an endpoint, which its certificate may require
+    /// - `explainUnclearHealth`: words the refusal of a call to a cluster that shows no quorum
+    public ClusterPorts(
+            ClusterName cluster,
+            EtcdPort etcd,
+            HostPort hosts,
+            UnaryOperator<Url> urlToDial,
+            Function<ClusterState, String> explainUnclearHealth) {
+        this.cluster = cluster;
         this.etcd = etcd;
         this.hosts = hosts;
-        this.reader = reader;
-    }
-
-    public ReadOnlyCluster reader() {
-        return reader;
+        this.urlToDial = urlToDial;
+        this.explainUnclearHealth = explainUnclearHealth;
     }
 
     /// Executes the action once. `seen` gives the ids of members and the leader's endpoint. The result includes the
@@ -85,25 +80,24 @@ public final class ClusterPorts {
     /// Tests whether the member at this endpoint accepts writes, for a plan that has such a check.
     CallOutcome tryWrite(Permit permit, Url endpoint, Duration deadline) {
         require(permit, Safeguard.allowsWriteTest(permit.plan()), "A write test");
-        return etcd.call(new EtcdCall.TryWrite(), reader.names().urlToDial(endpoint), deadline);
+        return etcd.call(new EtcdCall.TryWrite(), urlToDial.apply(endpoint), deadline);
     }
 
     private void require(Permit permit, boolean isCovered, String what) {
-        var cluster = reader.inventory().name();
         if (!isCovered || !permit.plan().ask().cluster().equals(cluster)) {
             throw new ActionNotPermittedException(what + " in " + cluster, permit);
         }
     }
 
     private CallOutcome changeKeys(Action.OnKeys action, ClusterState seen, TransferListener listener) {
-        var via = seen.health() instanceof ClusterHealth.Clear health
-                ? seen.findHealthyVoter(health)
+        var via = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
+                ? health.findHealthyVoter(seen)
                 : Optional.<Url>empty();
         if (via.isEmpty()) {
             return new CallOutcome.NotNow("No healthy voter answers me.");
         }
         var deadline = ElectionTimeout.longestOn(seen.hosts()).callDeadline();
-        try (var writer = etcd.openKeyWriter(reader.names().urlToDial(via.get()), deadline)) {
+        try (var writer = etcd.openKeyWriter(urlToDial.apply(via.get()), deadline)) {
             return KeyRestorer.execute(action, writer, () -> listener.shouldContinue(0));
         } catch (IOException e) {
             return new CallOutcome.NotNow(IoErrorText.describe(e) + ".");
@@ -112,20 +106,19 @@ public final class ClusterPorts {
 
     private CallOutcome callEtcd(
             Action.OnCluster action, Plan plan, ClusterState seen, Duration deadline, TransferListener saving) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return new CallOutcome.Refused(HealthText.explainUnclearHealth(seen));
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
+            return new CallOutcome.Refused(explainUnclearHealth.apply(seen));
         }
         var resolved = ResolvedCall.resolve(action, plan, seen, health);
         if (resolved.isEmpty()) {
             return new CallOutcome.Refused("I cannot find the member or the leader in the cluster");
         }
         var call = resolved.get().call();
-        var names = reader.names();
         if (call instanceof EtcdCall.Save save) {
-            return resolved.get().send(via -> etcd.save(save, names.urlToDial(via), deadline, saving));
+            return resolved.get().send(via -> etcd.save(save, urlToDial.apply(via), deadline, saving));
         }
         var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
         var limit = isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline;
-        return resolved.get().send(via -> etcd.call(call, names.urlToDial(via), limit));
+        return resolved.get().send(via -> etcd.call(call, urlToDial.apply(via), limit));
     }
 }

@@ -31,7 +31,7 @@ final class ConcurrentSteps {
     static List<StepAttempt> listFollowing(StepAttempt first, ClusterState seen) {
         if (first.mark().isUndo()
                 || !mayBeConcurrent(first.step())
-                || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return List.of();
         }
         var plan = first.plan();

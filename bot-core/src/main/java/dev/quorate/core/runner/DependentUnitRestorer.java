@@ -2,6 +2,7 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RestartCheck;
@@ -76,7 +77,7 @@ record DependentUnitRestorer(
 
     private boolean tryAction(Mark mark, String what, Action.OnHost action, ClusterState seen)
             throws InterruptedException {
-        if (!mayAct.getAsBoolean() || !plan().fingerprint().isSameMachine(action.host(), seen.fingerprint())) {
+        if (!mayAct.getAsBoolean() || !plan().fingerprint().isSameMachine(action.host(), Fingerprint.of(seen))) {
             return false;
         }
         recorder.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));

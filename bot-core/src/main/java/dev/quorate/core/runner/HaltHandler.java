@@ -96,7 +96,7 @@ record HaltHandler(
         var plan = progress.plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
-        var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
+        var canSpareMember = ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 && clear.quorum().failureTolerance() > 0;
         // A pod whose helper has ended still answers, but its volume is out of reach.
         var isOutOfReach = host.filter(at -> (seen.pod(at).isPresent() ? seen.data(at) : seen.facts(at)).isEmpty())
@@ -225,7 +225,7 @@ record HaltHandler(
 
     /// Returns the next step, on a new line, if the run that ends now leaves an outage or a loss of data behind.
     String adviseAfterEnd(ClusterState seen) throws InterruptedException {
-        if (seen.health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && new Copies(seen, health).unique().isEmpty()) {
             return "";
         }

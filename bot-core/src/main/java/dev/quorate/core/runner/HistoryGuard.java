@@ -66,7 +66,7 @@ final class HistoryGuard {
         }
         var started = progress.startedHosts().keySet();
         var isRenewalDue = attempt.step().effects().stops() || evidence.get().isFromFile();
-        return seen.health() instanceof ClusterHealth.Clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && mustBeServed(evidence.get(), started)
                 && (isRenewalDue || !compared.containsAll(findVoting(started, seen)));
     }
@@ -76,7 +76,7 @@ final class HistoryGuard {
         var known = store.read();
         if (known.isEmpty()) {
             source.read(seen).ifPresent(store::save);
-        } else if (seen.health() instanceof ClusterHealth.Clear health) {
+        } else if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             // The new mark is read first, so that no loss between the two readings can become the evidence.
             var later = checker.readMark(seen, health);
             var verdict =
@@ -156,12 +156,12 @@ final class HistoryGuard {
     }
 
     private static boolean isLearner(Address host, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.learners().stream().anyMatch(learner -> learner.isAt(host));
     }
 
     private static List<Address> findVoting(Set<Address> hosts, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? hosts.stream()
                         .filter(host -> health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host)))
                         .toList()
@@ -178,7 +178,7 @@ final class HistoryGuard {
             return reportLoss(why, evidence, progress);
         }
         // A joint start must get as far as a quorum, because no member can be asked for its keys before that.
-        var awaitsQuorum = evidence.isFromFile() && !(seen.health() instanceof ClusterHealth.Clear);
+        var awaitsQuorum = evidence.isFromFile() && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear);
         if (evidence.wasMissed() && !awaitsQuorum) {
             // Writes and a compaction can remove every sign of a loss, so only a proof ends it.
             if (verdict instanceof Verdict.Unchecked) {
@@ -202,7 +202,7 @@ final class HistoryGuard {
     }
 
     private boolean servesPlannedId(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.id().equals(plan.clusterId());
     }
 

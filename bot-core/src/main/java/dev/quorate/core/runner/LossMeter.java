@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.history.LastSeen;
 import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.plan.Plan;
@@ -85,7 +86,7 @@ final class LossMeter {
                 && !progress.mark().isUndo();
         if (!isDue
                 || progress.measuredLoss().isPresent()
-                || !(seen.health() instanceof ClusterHealth.Clear health)
+                || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)
                 || !health.id().equals(plan.clusterId())) {
             return Optional.empty();
         }
@@ -129,7 +130,7 @@ final class LossMeter {
         var copy = Copy.on(host, seen);
         var written = seen.data(host).flatMap(HostView.DataDirectory::times).map(DataTimes::written);
         return copy.flatMap(Copy::cluster)
-                .or(() -> seen.wal(host).map(HostView.WalIdentity::cluster))
+                .or(() -> seen.wal(host).map(WalIdentity::cluster))
                 .map(id -> new Sighting(
                         id, copy.map(one -> one.extent().revision()).orElse(0L), 0, written.orElse(seen.at())));
     }

@@ -51,7 +51,7 @@ final class PlanRunner {
     PlanRunner(
             Permit permit,
             RunId run,
-            ClusterPorts ports,
+            ManagedCluster managed,
             ClusterReader cluster,
             AbsentHostPoller absent,
             RunContext context) {
@@ -64,7 +64,7 @@ final class PlanRunner {
         clock = context.clock();
         isShuttingDown = context.goingDown();
         haltHandler = new HaltHandler(run, recorder, cluster, context.revisionTracker(), context.planners(), clock);
-        stepRunner = new StepRunner(permit, run, ports, cluster, absent, context, haltHandler);
+        stepRunner = new StepRunner(permit, run, managed, cluster, absent, context, haltHandler);
     }
 
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.

@@ -81,7 +81,7 @@ public final class PlanWalk {
         if (attempt.step().effects().quorum() instanceof Change.MoveLeader(var from, _)) {
             return now instanceof ClusterHealth.Clear clear && !clear.leader().equals(from);
         }
-        return now.equals(seen.health()) && attempt.verify(seen) instanceof Verdict.Holds;
+        return now.equals(ClusterHealth.of(seen)) && attempt.verify(seen) instanceof Verdict.Holds;
     }
 
     private Optional<Refusal> findDrift(StepAttempt attempt, ClusterHealth before, ClusterHealth now) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.PodDrift;
@@ -52,7 +53,7 @@ final class PostconditionWait {
             return new Yield();
         }
         var progress = run.progress();
-        var podChanges = PodDrift.findBlocking(progress, seen.fingerprint());
+        var podChanges = PodDrift.findBlocking(progress, Fingerprint.of(seen));
         if (!podChanges.isEmpty()) {
             return new StepDecision.Drift(seen, podChanges);
         }

@@ -48,7 +48,7 @@ final class PredictedCluster {
     PredictedCluster(Plan plan, ClusterState seen) {
         this.plan = plan;
         this.seen = seen;
-        observed = seen.health();
+        observed = ClusterHealth.of(seen);
         health = observed;
         id = plan.clusterId();
         if (observed instanceof ClusterHealth.Clear clear) {

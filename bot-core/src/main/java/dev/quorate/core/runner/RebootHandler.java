@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataPresence;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.plan.Action;
@@ -113,7 +114,7 @@ final class RebootHandler {
             return;
         }
         var seen = observer.observeWithLostHosts();
-        if (!StateDrift.findBlockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
+        if (!StateDrift.findBlockingUndo(plan, progress.begun(), progress.baseline(), Fingerprint.of(seen))
                 .isEmpty()) {
             return;
         }
@@ -140,7 +141,7 @@ final class RebootHandler {
         var number = progress.mark().step() - 1;
         return !progress.mark().isUndo()
                 && number >= 1
-                && seen.health() instanceof ClusterHealth.Clear health
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && progress.plan().step(number).effects().quorum() instanceof Change.MoveLeader(var from, _)
                 && health.leader().equals(from)
                 && new StepAttempt(progress.plan(), Mark.forward(number))
@@ -239,7 +240,7 @@ final class RebootHandler {
     }
 
     private static boolean mayHoldKeys(HostView.DataDirectory data) {
-        var presence = DataPresence.of(data);
+        var presence = data.presence();
         return data.wal().isPresent()
                 && (presence == DataPresence.UNKNOWN
                         ? data.end().map(end -> end.term() > 1).orElse(true)

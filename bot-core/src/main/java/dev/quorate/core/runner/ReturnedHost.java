@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataTrail.Retirement;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.recording.Machine;
 import java.util.Optional;
 
@@ -29,17 +30,17 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
             return Identity.UNKNOWN;
         }
         var rest = withoutRetiredHosts();
-        var isIntact = rest.health() instanceof ClusterHealth.Clear health
+        var isIntact = ClusterHealth.of(rest) instanceof ClusterHealth.Clear health
                 && seen.lineage().accepts(health.id())
                 && new Copies(rest, health).lost().isEmpty();
-        if (isIntact && !rest.isKnownNonMember(host)) {
+        if (isIntact && !ClusterHealth.of(rest).isKnownNonMember(host)) {
             return Identity.MEMBER_AGAIN;
         }
         if (!before.id().equals(facts.machineId())) {
             return Identity.OTHER_MACHINE;
         }
         var now = Machine.of(view);
-        if (now.isEmpty() || !seen.isRetiredByPlan(host)) {
+        if (now.isEmpty() || !new RetiredHosts(seen).isRetiredByPlan(host)) {
             return Identity.UNKNOWN;
         }
         if (!now.get().equals(before) || !hasOnlyKnownPeers() || !hasOwnData(view)) {
@@ -61,7 +62,7 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
     /// The cluster as it is without this host, and without the others that have come back with it.
     ClusterState withoutRetiredHosts() {
         return seen.withoutEndpointsOn(seen.addresses().stream()
-                .filter(other -> other.equals(host) || seen.isRetiredByPlan(other))
+                .filter(other -> other.equals(host) || new RetiredHosts(seen).isRetiredByPlan(other))
                 .toList());
     }
 
@@ -73,7 +74,7 @@ record ReturnedHost(Address host, Retirement retirement, ClusterState seen) {
     static boolean hasNewData(Address host, Retirement retirement, ClusterState seen) {
         var isUnknownCluster =
                 seen.wal(host).stream().anyMatch(log -> !seen.lineage().knows(log.cluster()));
-        return isUnknownCluster || Lineage.isFoundedAfter(retirement.at(), host, seen);
+        return isUnknownCluster || seen.isFoundedAfter(retirement.at(), host);
     }
 
     /// An etcd that works with hosts outside the configuration has become part of another cluster.

@@ -168,7 +168,8 @@ final class RunObserver implements AutoCloseable {
         // Without a quorum, only what the bot remembers can tell whether a copy lacks writes.
         var judgesStart =
                 Stream.of(step.get().before(), step.get().after()).anyMatch(CureCheck.SafeToStart.class::isInstance);
-        var needsPast = (judgesStart && read.health() instanceof ClusterHealth.NoQuorum) || comparesVolumes(step.get());
+        var needsPast = (judgesStart && ClusterHealth.of(read) instanceof ClusterHealth.NoQuorum)
+                || comparesVolumes(step.get());
         return needsPast ? withPast.apply(read) : read;
     }
 
@@ -204,7 +205,7 @@ final class RunObserver implements AutoCloseable {
         var starts = !attempt.hasNothingToUndo()
                 && attempt.actions().stream()
                         .anyMatch(action -> action.effects().mayStartEtcd());
-        return (starts && (mark.isUndo() || !(seen.health() instanceof ClusterHealth.Clear)))
+        return (starts && (mark.isUndo() || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)))
                 || (attempt.step().pointOfNoReturn() && attempt.step().risk() == Risk.DISASTER);
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.RemovedHostPoller;
@@ -39,7 +40,7 @@ public final class RunQueue {
     private static final Duration EARLY_POLL_TIME = Duration.ofMinutes(10);
 
     private final MemberListCache memberCache;
-    private final ClusterPorts ports;
+    private final ManagedCluster managed;
     private final RemovedHostPoller removedHosts;
     private final ClusterReader cluster;
     private final RunContext context;
@@ -53,17 +54,17 @@ public final class RunQueue {
 
     private record EarlyPolls(List<Address> lostHosts, AbsentHostPoller poller) {}
 
-    public RunQueue(ClusterPorts ports, RunContext context) {
-        var reader = ports.reader();
+    public RunQueue(ManagedCluster managed, RunContext context) {
+        var reader = managed.reader();
         memberCache = new MemberListCache(reader.etcd());
-        this.ports = ports;
+        this.managed = managed;
         removedHosts = new RemovedHostPoller(
                 new ReadOnlyCluster(reader.names(), memberCache, reader.hosts()), context.clock());
         this.cluster = removedHosts.reader();
         this.context = context;
         this.clock = context.clock();
         this.lastStartAt = clock.elapsed();
-        returnedHosts = new ReturnedHostStopper(ports, cluster, context);
+        returnedHosts = new ReturnedHostStopper(managed.ports(), cluster, context);
     }
 
     public ClusterName name() {
@@ -165,7 +166,7 @@ public final class RunQueue {
     /// Without a quorum, polls the hosts that are out of reach while a plan is made and approved. Its run then need
     /// not begin by waiting for them.
     public synchronized void pollLostHosts(ClusterState seen) {
-        var lost = RunObserver.lostHosts(seen.fingerprint(), false);
+        var lost = RunObserver.lostHosts(Fingerprint.of(seen), false);
         var poller = takePoller(lost);
         poller.limitTo(Optional.of(EARLY_POLL_TIME));
         poller.startPolling(lost, seen);
@@ -206,7 +207,7 @@ public final class RunQueue {
     public synchronized void execute(Permit permit, RunId run) {
         var absent = takePoller(RunObserver.lostHosts(permit.plan()));
         absent.limitTo(Optional.empty());
-        var runner = new PlanRunner(permit, run, ports, cluster, absent, context);
+        var runner = new PlanRunner(permit, run, managed, cluster, absent, context);
         var planned = permit.plan().fingerprint();
         var thread = context.clock().isRealTime() ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
         runnerThread = Optional.of(thread.name("run-" + run).start(() -> {

@@ -8,7 +8,6 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.core.run.RebootRecovery;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 
 /// All that a run may do although no step and no undo says so. Each follows from an approved action or from the card,
 /// and works only on the host, unit, directory or member named there. docs/operating/security.md lists them.
-enum Safeguard {
+public enum Safeguard {
     /// Lifts the mask of a unit that the plan starts, so that its settings can be checked before the start.
     UNMASK_BEFORE_START,
     /// Locks the start of an etcd that the plan stops or starts, if the gate refuses that start or an abort leaves it
@@ -33,6 +32,9 @@ enum Safeguard {
 
     /// Grants leases that hold no key, where a check of the plan asks whether writes work. It is no [Action].
     WRITE_TEST;
+
+    /// Stands between the planned suffix and the boot id, in the name of data that is set aside again.
+    public static final String BOOT_INFIX = "-boot-";
 
     /// Whether the action is a step of this plan, the undo of a step, or a safeguard that follows from one of them.
     static boolean covers(Plan plan, Action action) {
@@ -114,7 +116,7 @@ enum Safeguard {
                 Action.SetAside.class,
                 again -> again.host().equals(planned.host())
                         && again.dataDirectory().equals(planned.dataDirectory())
-                        && again.suffix().startsWith(planned.suffix() + RebootRecovery.BOOT_INFIX));
+                        && again.suffix().startsWith(planned.suffix() + BOOT_INFIX));
     }
 
     /// Returns the start of all units that the step names, including those that the finished plan would leave

@@ -62,7 +62,7 @@ record SourceReader(Plan plan, RunObserver observer, RunEvidenceChecker checker,
             return readFiles(
                     survivor.get(), seen.database(survivor.get()).isPresent() ? seen : observer.withHostData(seen));
         }
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             var places = health.healthyVoters().stream()
                     .map(voter -> locate(voter.address(), seen))
                     .sorted()

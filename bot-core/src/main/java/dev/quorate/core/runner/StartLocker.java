@@ -2,6 +2,7 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartVerdict;
@@ -76,7 +77,7 @@ record StartLocker(
 
     private boolean tryLock(Mark mark, HostFocus host, ClusterState seen) throws InterruptedException {
         var at = host.address();
-        if (!mayAct.getAsBoolean() || !plan().fingerprint().isSameMachine(at, seen.fingerprint())) {
+        if (!mayAct.getAsBoolean() || !plan().fingerprint().isSameMachine(at, Fingerprint.of(seen))) {
             return false;
         }
         recorder.append(progress.run(), new RunEvent.Advanced(mark, "locking the start of etcd on " + at));

@@ -2,9 +2,9 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
 import java.time.Duration;
@@ -36,7 +36,7 @@ record StartedDataCheck(RunObserver observer, UnaryOperator<ClusterState> withPa
     private static boolean lacksLog(StartRequest start, ClusterState seen) {
         return seen.data(start.host())
                 .filter(data -> !data.hasProxy())
-                .filter(data -> !data.wal().map(HostView.WalIdentity::cluster).equals(start.cluster()))
+                .filter(data -> !data.wal().map(WalIdentity::cluster).equals(start.cluster()))
                 .isPresent();
     }
 
@@ -44,6 +44,6 @@ record StartedDataCheck(RunObserver observer, UnaryOperator<ClusterState> withPa
     /// plan was made is on the card.
     private static boolean isNew(StartRequest start, Plan plan, ClusterState seen) {
         var skew = seen.facts(start.host()).map(HostView.Facts::skew).orElse(Duration.ZERO);
-        return Lineage.isFoundedAfter(plan.observedAt().plus(skew), start.host(), seen);
+        return seen.isFoundedAfter(plan.observedAt().plus(skew), start.host());
     }
 }

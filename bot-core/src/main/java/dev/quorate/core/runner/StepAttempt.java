@@ -113,7 +113,7 @@ record StepAttempt(Plan plan, Mark mark) {
     }
 
     private Verdict checkIfSameCluster(ClusterState seen, Function<ClusterState, Verdict> check) {
-        return seen.health() instanceof ClusterHealth.Clear clear && !isApproved(clear.id())
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear && !isApproved(clear.id())
                 ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
                 : check.apply(seen);
     }
@@ -159,7 +159,7 @@ record StepAttempt(Plan plan, Mark mark) {
                                 + FindingText.firstCure(obstacle.get()).replaceFirst("\\.$", ""));
             }
         }
-        var health = seen.health();
+        var health = ClusterHealth.of(seen);
         if (isUnguarded(health)) {
             return Optional.empty();
         }
@@ -195,7 +195,7 @@ record StepAttempt(Plan plan, Mark mark) {
     private boolean mayStopHiddenVoter(ClusterState seen) {
         var running = effects().host().flatMap(seen::supervisor).filter(Supervisor::running);
         return effects().stops()
-                && seen.health() instanceof ClusterHealth.Clear health
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && !health.quorum().holds()
                 && running.isPresent();
     }
@@ -249,7 +249,7 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Whether clients may have written to the restored cluster. It needs a leader for that, and each election leaves
     /// an entry of a later term in the logs. `seen` must hold the stored data.
     boolean hasRestoreServed(ClusterState seen) {
-        return (seen.health() instanceof ClusterHealth.Clear health
+        return (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                         && health.id().equals(plan.clusterId()))
                 || seen.hosts().stream()
                         .filter(host -> Lineage.logOn(host).equals(Optional.of(plan.clusterId())))
@@ -300,7 +300,7 @@ record StepAttempt(Plan plan, Mark mark) {
         return effects()
                 .host()
                 .map(host -> seen.facts(host).isPresent())
-                .orElseGet(() -> seen.health() instanceof ClusterHealth.Clear health
+                .orElseGet(() -> ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                         && asDefragment().stream().allMatch(one -> isDefragTargetIdle(one, seen, health)));
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.observe.BatchRunner;
@@ -70,7 +71,7 @@ final class StepDecider {
         if (RebootHandler.hasReboot(progress, seen)) {
             return new RedoAfterReboot();
         }
-        var unexplained = StateDrift.findBlocking(progress, seen.fingerprint());
+        var unexplained = StateDrift.findBlocking(progress, Fingerprint.of(seen));
         if (!unexplained.isEmpty()) {
             return run.isStopRequested() ? new Yield() : new Drift(seen, unexplained);
         }
@@ -88,7 +89,7 @@ final class StepDecider {
             return new Halt(HaltCode.UNDO_WOULD_LOSE_WRITES, RESTORE_HAS_SERVED, false);
         }
         if (mark.isUndo()) {
-            var comparesData = attempt.setsDataAside() && seen.health() instanceof ClusterHealth.Clear;
+            var comparesData = attempt.setsDataAside() && ClusterHealth.of(seen) instanceof ClusterHealth.Clear;
             var judged = comparesData ? observer.withHostData(seen) : seen;
             switch (new UndoReview(attempt.plan(), progress.left(), judged).judge(mark.step())) {
                 case UndoReview.Harmful(var why) -> {
@@ -112,7 +113,7 @@ final class StepDecider {
 
     private StepDecision onGuardObjection(RunProgress progress, StepAttempt attempt, ClusterState seen, String why)
             throws InterruptedException {
-        if (seen.health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && health.leader().isNobody()) {
             // Wait for a leader, because an election takes seconds and needs no person.
             return onUnmetPrecondition(progress, attempt, seen, new Verdict.Not(why, false));

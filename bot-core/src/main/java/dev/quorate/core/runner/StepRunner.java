@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Supervisor;
@@ -80,7 +81,7 @@ public final class StepRunner implements AutoCloseable {
     StepRunner(
             Permit permit,
             RunId id,
-            ClusterPorts ports,
+            ManagedCluster managed,
             ClusterReader cluster,
             AbsentHostPoller absent,
             RunContext context,
@@ -91,7 +92,11 @@ public final class StepRunner implements AutoCloseable {
         var past = context.revisionTracker();
         UnaryOperator<ClusterState> withPast = seen -> past.addClusterHistory(seen, cluster.inventory());
         this.observer = new RunObserver(
-                plan, absent, (endpoint, deadline) -> ports.tryWrite(permit, endpoint, deadline), withPast, clock);
+                plan,
+                absent,
+                (endpoint, deadline) -> managed.ports().tryWrite(permit, endpoint, deadline),
+                withPast,
+                clock);
         var absenceWait = new AbsenceWait(
                 clock,
                 how -> recorder.append(
@@ -107,7 +112,7 @@ public final class StepRunner implements AutoCloseable {
                 new LossMeter(source, context, cluster.inventory()));
         this.decider = new StepDecider(run, preflight, history, notNowPauses);
         this.startGuard = new StartGuard(plan, observer, withPast, clock, run::isStopRequested);
-        this.executor = new ActionExecutor(permit, ports, startGuard);
+        this.executor = new ActionExecutor(permit, managed, startGuard);
         this.sender = new StepSender(run, executor);
         this.journal = new JournalRecorder(
                 id, cluster.hosts(), recorder, context.store().spool());
@@ -293,13 +298,13 @@ public final class StepRunner implements AutoCloseable {
         var sources =
                 Amounts.count(seen.endpoints().size(), "client port") + " and " + Amounts.count(hostsRead, "host");
         var evidence = new Evidence(seen.at(), sources, observer.age());
-        var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
+        var quorum = ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         run.absenceWait().onStepVerified(run.progress(), seen);
         rebootHandler.resetTries();
         var checks =
                 Optional.of(new RunEvent.Checks(verified.isChecked(), kept, history.measureLoss(run.progress(), seen)));
         return record(new RunEvent.Verified(
-                mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already(), checks));
+                mark, verified.proof(), evidence, Fingerprint.of(seen), quorum, verified.already(), checks));
     }
 
     /// Counts the members that answer on their own hosts. A renewal asks there, because etcd may refuse the bot's
@@ -346,10 +351,10 @@ public final class StepRunner implements AutoCloseable {
     private ClusterState awaitNoDrift(RunProgress progress, Mark mark) throws InterruptedException {
         var wait = new PollTimer(clock, DRIFT_GRACE);
         var seen = observer.observeBefore(mark);
-        while ((!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty() || isRestartHostAway(mark, seen))
+        while ((!StateDrift.findBlocking(progress, Fingerprint.of(seen)).isEmpty() || isRestartHostAway(mark, seen))
                 && !RebootHandler.hasReboot(progress, seen)
                 && !run.isStopRequested()
-                && PodDrift.findBlocking(progress, seen.fingerprint()).isEmpty()
+                && PodDrift.findBlocking(progress, Fingerprint.of(seen)).isEmpty()
                 && (run.absenceWait().shouldWait(progress, seen) || wait.hasTimeLeft())) {
             wait.pause();
             seen = observer.observeWithLostHosts();

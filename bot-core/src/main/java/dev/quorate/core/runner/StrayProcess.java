@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Effects;
 import java.util.Optional;
 
@@ -56,7 +56,7 @@ record StrayProcess(Address host, String supervisor, Url endpoint) {
         var host = effects.host().orElseThrow();
         var member = effects.quorum() instanceof Change.Stop(var id)
                 ? Optional.of(id)
-                : seen.wal(host).map(HostView.WalIdentity::member);
+                : seen.wal(host).map(WalIdentity::member);
         return seen.answered().stream()
                 .filter(view -> member.equals(Optional.of(view.status().memberId())))
                 .filter(view -> effects.quorum() instanceof Change.Stop

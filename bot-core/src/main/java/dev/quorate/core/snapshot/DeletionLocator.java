@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class DeletionLocator {
     /// Reads each part of the log once for each loss.
     void locate(ChangeLogCatalog catalog) throws IOException {
         var seen = log.snapshots().withoutObservation();
-        var base = seen.catalog().bestToRestore().orElse(null);
+        var base = SnapshotCatalog.of(seen).bestToRestore().orElse(null);
         if (base == null) {
             return;
         }
@@ -79,7 +80,7 @@ final class DeletionLocator {
 
         var span = stretch.get().toSpan(false).orElseThrow();
         if (!fall.equals(lastFall)) {
-            if (!seen.catalog().isOnDisk(base)) {
+            if (!SnapshotCatalog.of(seen).isOnDisk(base)) {
                 fetcher.fetch(base, _ -> {});
             }
             begin(base, stretch.get(), fall.get());

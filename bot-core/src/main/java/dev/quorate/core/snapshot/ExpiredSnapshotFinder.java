@@ -78,7 +78,7 @@ record ExpiredSnapshotFinder(
 
     private Stream<Snapshot> findUnneeded(
             ClusterState known, Predicate<Snapshot> isOfKind, SnapshotSchedule schedule, RetentionPolicy keep) {
-        var catalog = known.catalog();
+        var catalog = SnapshotCatalog.of(known);
         var own = catalog.all().stream().filter(isOfKind).toList();
         if (own.size() <= keep.last()) {
             return Stream.empty();
@@ -106,10 +106,9 @@ record ExpiredSnapshotFinder(
                 .flatMap(Optional::stream)
                 .forEach(needed::add);
         // A date that is far ahead must not end the week for which a snapshot shows that lost keys were a backlog.
-        var believed = known.withSnapshots(known.snapshots().stream()
-                        .filter(one -> !one.isDatedAfter(retentionTime))
-                        .toList())
-                .catalog();
+        var believed = SnapshotCatalog.of(known.withSnapshots(known.snapshots().stream()
+                .filter(one -> !one.isDatedAfter(retentionTime))
+                .toList()));
         return own.stream()
                 .filter(one ->
                         !needed.contains(one) && !catalog.guardsAgainstLoss(one) && !believed.guardsAgainstLoss(one))

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.detect.survey.Survey;
@@ -95,7 +96,7 @@ final class PointInTimeRestorer {
                         .filter(own -> own.last().revision() == one.revision()));
                 var stretch =
                         findStretches(catalog, span.stream().toList()).stream().findFirst();
-                return stretch.isEmpty() || seen.catalog().latest().isEmpty()
+                return stretch.isEmpty() || SnapshotCatalog.of(seen).latest().isEmpty()
                         ? new SnapshotProvider.Ready(
                                 withProblems(plain.remarks(), reading),
                                 Survey.findLatestFile(seen).map(Snapshot::fileName))

@@ -103,7 +103,7 @@ final class SnapshotIndex {
     }
 
     SnapshotCatalog catalog() {
-        return withoutObservation().catalog();
+        return SnapshotCatalog.of(withoutObservation());
     }
 
     /// For what must also work while the audit record cannot be read.
@@ -113,7 +113,7 @@ final class SnapshotIndex {
 
     /// As it would be without the off-site storage.
     SnapshotCatalog diskCatalog() {
-        return filesAlone().catalog();
+        return SnapshotCatalog.of(filesAlone());
     }
 
     /// As it would be without the bot's disk.

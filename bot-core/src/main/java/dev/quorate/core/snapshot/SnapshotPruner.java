@@ -3,6 +3,7 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ record SnapshotPruner(SnapshotIndex index, Supplier<Set<String>> snapshotsInUse)
     /// What the off-site storage says can keep a file here, but never make it go.
     List<Snapshot> listOldestFirst(BiFunction<ExpiredSnapshotFinder, ClusterState, Set<String>> rule) {
         var alone = index.filesAlone();
-        var onDisk = alone.catalog();
+        var onDisk = SnapshotCatalog.of(alone);
         var series = Provenance.Sequence.findSeries(onDisk.all());
         var finder = new ExpiredSnapshotFinder(
                 one -> onDisk.isOnDisk(one)

@@ -109,7 +109,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
 
     /// Compares only these two, so that a third member without a hash hides nothing.
     private static boolean haveDifferentData(MemberId one, MemberId other, ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return false;
         }
         var pair = health;

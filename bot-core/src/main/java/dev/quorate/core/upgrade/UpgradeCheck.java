@@ -37,7 +37,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
 
     /// Returns the members whose databases must be read: from 3.6 on, etcd relies on records that 3.5 only wrote.
     public static List<Member> membersToRead(ClusterState seen, TargetRelease to) {
-        return seen.health() instanceof ClusterHealth.Clear now
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear now
                         && findRefusal(now, to).isEmpty()
                 ? membersToRead(now, to)
                 : List.of();
@@ -52,7 +52,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
     }
 
     public UpgradeVerdict judge() {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Blind(var reasons) ->
                 refuse(
                         RefusalCode.CLUSTER_MISMATCH,

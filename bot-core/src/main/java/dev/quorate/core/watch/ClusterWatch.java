@@ -11,6 +11,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.watch.alert.AlertRouter;
@@ -87,7 +88,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         alerts = new FiringAlertStore(name(), around);
         var onCall = sharedParts.settings().onCall().getOrDefault(name(), Set.of());
         incidentNotifier = new IncidentNotifier(
-                name().value(), name().value(), inventory.rooms(), onCall, inventory.podNames(), sharedParts);
+                name().value(), name().value(), inventory.rooms(), onCall, PodNames.of(inventory), sharedParts);
         hosts = new HostWatch(cluster, sharedParts, incidentNotifier, phase);
         stops = new PlannedStopWatch(name(), sharedParts.quiets(), around.store());
         faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.pollInterval());

@@ -77,7 +77,7 @@ record FaultFinder(PollResult poll, CallRules rules) {
     }
 
     private boolean hasClearHealth() {
-        return poll.seen().health() instanceof ClusterHealth.Clear;
+        return ClusterHealth.of(poll.seen()) instanceof ClusterHealth.Clear;
     }
 
     Map<IncidentTopic, ActiveFault> findAll() {

@@ -33,7 +33,7 @@ record HostCheckResult(
 
     /// Empty without a quorum. `polled` are the findings that the watch has without the hosts, and tells by itself.
     static Optional<HostCheckResult> of(ClusterState seen, List<Finding> polled) {
-        if (!(seen.health() instanceof ClusterHealth.Clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             return Optional.empty();
         }
         var members = ObservedMember.all(seen);

@@ -26,7 +26,7 @@ final class IncidentAssessor {
         // An incident of the backups counts no members, so that it takes no turn when one fails.
         return new IncidentEvent.Assessed(
                 Service.of(Availability.of(seen, reported.isEmpty() ? polled : reported)),
-                seen.health() instanceof ClusterHealth.Clear clear && !topic.isAboutSnapshots()
+                ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear && !topic.isAboutSnapshots()
                         ? clear.quorum()
                         : new Quorum(0, 0),
                 faults.stream()

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
@@ -199,7 +199,7 @@ final class IncidentLog {
         var names = incidents.podNames();
         var summary = names.shorten(TurnText.summarize(entry.report()));
         var position = entry.kind().isReport() ? history.toldKeys() : entry.at();
-        var id = Fingerprint.sha256(history.message() + " " + entry.kind() + " " + position + " " + summary);
+        var id = Sha256.of(history.message() + " " + entry.kind() + " " + position + " " + summary);
         var turn = new IncidentTurn(history.alarm(), id, entry.kind(), entry.at(), summary, names.shorten(state));
         for (var place : places) {
             var accounts = entry.people().stream()

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.Formats;
@@ -203,7 +203,7 @@ final class IncidentText {
                 .filter(row -> row.style() == Report.Style.HEADLINE || isAlert(row))
                 .map(Report.Row::text)
                 .toList();
-        return Fingerprint.sha256(message.times() + " " + listCauseKeys(report) + own + report.buttons()
+        return Sha256.of(message.times() + " " + listCauseKeys(report) + own + report.buttons()
                 + incident.map(open -> open.id() + describeOwner(open)).orElse(""));
     }
 

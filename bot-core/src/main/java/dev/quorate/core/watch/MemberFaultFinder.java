@@ -71,7 +71,7 @@ record MemberFaultFinder(PollResult poll, CallRules rules) {
 
     /// Whether one more voter can fail, and a majority would still serve and take new clients.
     private boolean hasMargin() {
-        if (!(poll.seen().health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(poll.seen()) instanceof ClusterHealth.Clear clear)) {
             return false;
         }
         var closed = new ClientAccess(poll.seen()).unreachableVoters(clear);
@@ -82,7 +82,7 @@ record MemberFaultFinder(PollResult poll, CallRules rules) {
     }
 
     private boolean hasClearHealth() {
-        return poll.seen().health() instanceof ClusterHealth.Clear;
+        return ClusterHealth.of(poll.seen()) instanceof ClusterHealth.Clear;
     }
 
     private Urgency urgencyOf(Map<String, Duration> marks) {
@@ -153,7 +153,8 @@ record MemberFaultFinder(PollResult poll, CallRules rules) {
                         seen.exam().of(view.endpoint()).flatMap(Vitals::latest).flatMap(Metrics::started))
                 .toList();
         return plan + PollResult.downHosts(seen) + silences + started
-                + poll.losses().size() + "/" + (seen.health() instanceof ClusterHealth.Clear clear ? clear.term() : 0);
+                + poll.losses().size() + "/"
+                + (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear ? clear.term() : 0);
     }
 
     /// Long enough for an election with a split vote, or for the restart of a lone member.
@@ -182,7 +183,7 @@ record MemberFaultFinder(PollResult poll, CallRules rules) {
     }
 
     private boolean isJoining(String host) {
-        return poll.seen().health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(poll.seen()) instanceof ClusterHealth.Clear clear
                 && clear.members().stream()
                         .filter(member -> member.where().equals(host))
                         .allMatch(member -> member.learner() || !member.started());

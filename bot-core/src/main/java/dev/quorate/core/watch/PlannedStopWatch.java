@@ -88,7 +88,7 @@ final class PlannedStopWatch {
         if (stop.isEmpty() && seen.lineage().current().isPresent()) {
             return true;
         }
-        return seen.health() instanceof ClusterHealth.Clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && !PollResult.downHosts(seen).contains(host)
                 && seen.at().isAfter(stop.map(PlannedStop::at).orElse(Instant.EPOCH));
     }

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
 import java.util.List;
@@ -77,7 +77,7 @@ record Standing(Phase phase, Service service, int healthy, List<String> faults, 
 
     /// Equal for a state that has come back.
     String key() {
-        return Fingerprint.sha256(toRow().toString()).substring(0, 8);
+        return Sha256.of(toRow().toString()).substring(0, 8);
     }
 
     List<String> toRow() {

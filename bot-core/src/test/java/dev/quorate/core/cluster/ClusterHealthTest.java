@@ -37,10 +37,9 @@ class ClusterHealthTest {
     @Test
     void lists_that_differ_make_blind_and_both_are_quoted() {
         var other = Scene.of(2).clear().members();
-        var health = Scene.of(3)
+        var health = ClusterHealth.of(Scene.of(3)
                 .reading(2, new EndpointView.Current(41, other, List.of()))
-                .state()
-                .health();
+                .state());
         assertThat(health)
                 .isInstanceOfSatisfying(
                         ClusterHealth.Blind.class,
@@ -55,10 +54,9 @@ class ClusterHealthTest {
     @Test
     void a_role_that_differs_between_lists_makes_blind_too() {
         var other = Scene.of(2).learner(3).clear().members();
-        assertThat(Scene.of(3)
+        assertThat(ClusterHealth.of(Scene.of(3)
                         .reading(2, new EndpointView.Current(41, other, List.of()))
-                        .state()
-                        .health())
+                        .state()))
                 .isInstanceOfSatisfying(
                         ClusterHealth.Blind.class,
                         blind -> assertThat(blind.reasons())
@@ -73,20 +71,18 @@ class ClusterHealthTest {
     @Test
     void names_that_differ_between_lists_do_not_blind() {
         var renamed = Scene.of(2).with(3, "somebody", false).clear().members();
-        assertThat(Scene.of(3)
+        assertThat(ClusterHealth.of(Scene.of(3)
                         .reading(2, new EndpointView.Current(41, renamed, List.of()))
-                        .state()
-                        .health())
+                        .state()))
                 .isInstanceOf(ClusterHealth.Clear.class);
     }
 
     @Test
     void two_cluster_ids_make_blind_even_without_a_list_from_the_stranger() {
-        var health = Scene.of(3)
+        var health = ClusterHealth.of(Scene.of(3)
                 .status(3, was -> of(was, new ClusterId(0xbadL), was.leader(), was.term()))
                 .reading(3, EndpointView.NotCurrent.of("no quorum behind it"))
-                .state()
-                .health();
+                .state());
         assertThat(health)
                 .isInstanceOfSatisfying(
                         ClusterHealth.Blind.class,
@@ -95,10 +91,9 @@ class ClusterHealthTest {
 
     @Test
     void one_endpoint_that_denies_us_a_look_makes_blind_and_not_one_member_fewer() {
-        var health = Scene.of(3)
+        var health = ClusterHealth.of(Scene.of(3)
                 .silent(3, EndpointView.Silence.DENIED, "permission denied")
-                .state()
-                .health();
+                .state());
         assertThat(health)
                 .isEqualTo(new ClusterHealth.Blind(
                         List.of("http://10.0.1.3:2379 refuses my requests: permission denied.")));
@@ -106,7 +101,7 @@ class ClusterHealthTest {
 
     @Test
     void nobody_answering_is_no_quorum_with_what_each_endpoint_said() {
-        var health = Scene.of(2).silent(1).silent(2).state().health();
+        var health = ClusterHealth.of(Scene.of(2).silent(1).silent(2).state());
         assertThat(health)
                 .isEqualTo(new ClusterHealth.NoQuorum(List.of(
                         "http://10.0.1.1:2379: connection refused", "http://10.0.1.2:2379: connection refused")));
@@ -114,12 +109,11 @@ class ClusterHealthTest {
 
     @Test
     void answering_without_a_current_read_is_no_quorum() {
-        var health = Scene.of(3)
+        var health = ClusterHealth.of(Scene.of(3)
                 .silent(2)
                 .silent(3)
                 .reading(1, EndpointView.NotCurrent.of("it cannot read from a quorum"))
-                .state()
-                .health();
+                .state());
         assertThat(health)
                 .isInstanceOfSatisfying(
                         ClusterHealth.NoQuorum.class,
@@ -249,7 +243,7 @@ class ClusterHealthTest {
         var after = before.replaceHost(later);
         assertThat(after.hosts())
                 .containsExactly(before.hosts().get(0), later, before.hosts().get(2));
-        assertThat(after.fingerprint().differences(before.fingerprint()))
+        assertThat(Fingerprint.of(after).differences(Fingerprint.of(before)))
                 .extracting(Fingerprint.Difference::subject)
                 .containsOnly("10.0.1.2");
     }

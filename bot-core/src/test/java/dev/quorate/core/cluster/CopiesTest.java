@@ -144,7 +144,7 @@ class CopiesTest {
         var look = Scene.of(3)
                 .silent(1)
                 .host(1, host -> {
-                    host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), restored));
+                    host.wal = Optional.of(new WalIdentity(Scene.id(1), restored));
                     host.holds(7, 12, Shared.UNKNOWN);
                 })
                 .state();
@@ -152,7 +152,7 @@ class CopiesTest {
         var later = new Evidence(Scene.AT.plusSeconds(2), "ssh", Duration.ZERO);
         var seen = look.replaceHost(
                 new HostView.Reached(host, later, look.facts(host).orElseThrow()));
-        var health = (ClusterHealth.Clear) seen.health();
+        var health = (ClusterHealth.Clear) ClusterHealth.of(seen);
         var ids = Set.of(Scene.CLUSTER, restored);
 
         assertThat(new Copies(

@@ -135,7 +135,7 @@ class DataComparisonTest {
 
     private static DataComparison compared(Scene scene, Map<MemberId, DataHash> hashes) {
         var seen = scene.state().withHashes(hashes);
-        return DataComparison.of(seen, (ClusterHealth.Clear) seen.health());
+        return DataComparison.of(seen, (ClusterHealth.Clear) ClusterHealth.of(seen));
     }
 
     private static Map<MemberId, DataHash> hashes(DataHash... hashes) {

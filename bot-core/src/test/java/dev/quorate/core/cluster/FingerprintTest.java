@@ -52,8 +52,8 @@ class FingerprintTest {
         assertThat(differences(bend)).as(name + key).isEmpty();
         var bent = Scene.of(3);
         bend.accept(bent);
-        assertThat(bent.state().fingerprint().hex())
-                .isEqualTo(Scene.of(3).state().fingerprint().hex());
+        assertThat(Fingerprint.of(bent.state()).hex())
+                .isEqualTo(Fingerprint.of(Scene.of(3).state()).hex());
     }
 
     static Stream<Arguments> moving() {
@@ -120,7 +120,7 @@ class FingerprintTest {
                 onHost(
                         "the log of another member",
                         "data/10.0.1.3",
-                        host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER))),
+                        host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER))),
                 onHost("unknown data", "data/10.0.1.3", host -> host.dataKnown = false));
     }
 
@@ -133,14 +133,14 @@ class FingerprintTest {
                 .contains(key);
         var bent = Scene.of(3);
         bend.accept(bent);
-        assertThat(bent.state().fingerprint().hex())
-                .isNotEqualTo(Scene.of(3).state().fingerprint().hex());
+        assertThat(Fingerprint.of(bent.state()).hex())
+                .isNotEqualTo(Fingerprint.of(Scene.of(3).state()).hex());
     }
 
     private static List<Fingerprint.Difference> differences(Consumer<Scene> bend) {
         var bent = Scene.of(3);
         bend.accept(bent);
-        return Scene.of(3).state().fingerprint().differences(bent.state().fingerprint());
+        return Fingerprint.of(Scene.of(3).state()).differences(Fingerprint.of(bent.state()));
     }
 
     /// The file may hold more than the settings that we know.
@@ -148,7 +148,7 @@ class FingerprintTest {
     void every_byte_of_a_configuration_file_is_in_it() {
         var plain = Scene.of(3).host(3, host -> host.configFile = HostViewTest.file("name: x", "name", "x"));
         var noted = Scene.of(3).host(3, host -> host.configFile = HostViewTest.file("name: x # y", "name", "x"));
-        assertThat(plain.state().fingerprint().differences(noted.state().fingerprint()))
+        assertThat(Fingerprint.of(plain.state()).differences(Fingerprint.of(noted.state())))
                 .extracting(Fingerprint.Difference::key)
                 .containsExactly("unit/10.0.1.3");
     }
@@ -161,7 +161,7 @@ class FingerprintTest {
             host.activeState = "failed";
             host.restarts++;
         });
-        assertThat(waiting.state().fingerprint().differences(dying.state().fingerprint()))
+        assertThat(Fingerprint.of(waiting.state()).differences(Fingerprint.of(dying.state())))
                 .isEmpty();
     }
 
@@ -170,7 +170,7 @@ class FingerprintTest {
     void a_dead_host_may_stay_silent_in_another_way() {
         var late = Scene.of(3).host(3, host -> host.isUnreached(HostView.Obstacle.TIMEOUT, "late", "Wait."));
         var gone = Scene.of(3).host(3, host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Wait."));
-        assertThat(late.state().fingerprint().differences(gone.state().fingerprint()))
+        assertThat(Fingerprint.of(late.state()).differences(Fingerprint.of(gone.state())))
                 .isEmpty();
     }
 
@@ -183,13 +183,13 @@ class FingerprintTest {
 
     @Test
     void a_member_is_told_by_its_urls_and_its_role() {
-        assertThat(Scene.of(3).learner(4).state().fingerprint().facts())
+        assertThat(Fingerprint.of(Scene.of(3).learner(4).state()).facts())
                 .containsEntry("member/" + Scene.id(3), "[http://10.0.1.3:2380] voter")
                 .containsEntry("member/" + Scene.id(4), "[http://10.0.1.4:2380] learner");
     }
 
     private static String run(Consumer<SceneHost> bend) {
-        var facts = Scene.of(3).host(3, bend).state().fingerprint().facts();
+        var facts = Fingerprint.of(Scene.of(3).host(3, bend).state()).facts();
         return facts.getOrDefault("run/10.0.1.3", "not there");
     }
 

@@ -150,7 +150,7 @@ class GuardTest {
         var right = new DataHash.Hashed(41, 0, 1);
         var wrong = new DataHash.Hashed(41, 0, 2);
         var seen = scene.state().withHashes(Map.of(Scene.id(1), right, Scene.id(2), right, Scene.id(3), wrong));
-        var now = (ClusterHealth.Clear) seen.health();
+        var now = (ClusterHealth.Clear) ClusterHealth.of(seen);
         assertThat(verdict(new Change.RemoveMember(Scene.id(3)), now)).isEqualTo("ok");
         assertThat(verdict(new Change.RemoveMember(Scene.id(2)), now)).isEqualTo("ALARM");
         assertThat(verdict(new Change.AddLearner(NEW), now)).isEqualTo("ALARM");

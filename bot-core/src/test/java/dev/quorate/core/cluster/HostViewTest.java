@@ -166,7 +166,7 @@ class HostViewTest {
         assertThat(state.facts(second)).map(HostView.Facts::hostName).contains("node2");
         assertThat(state.unit(second)).map(HostView.UnitFacts::name).contains("etcd2.service");
         assertThat(state.host(Scene.address(9))).isEmpty();
-        assertThat(state.snapshot()).contains(snapshot);
+        assertThat(SnapshotCatalog.of(state).latestToRestore()).contains(snapshot);
     }
 
     @Test

@@ -45,6 +45,11 @@ final class LaunchTest {
         var read = Map.of(
                 Scene.client(1), Vitals.NONE.withLaunch(Optional.of(one)),
                 Scene.client(2), Vitals.NONE.withLaunch(Optional.of(two)));
-        return Launch.sharedIn(Scene.of(3).state().withExam(Examination.NONE.withEndpoints(read)));
+        return Launch.sharedBy(Scene.of(3)
+                .state()
+                .withExam(Examination.NONE.withEndpoints(read))
+                .exam()
+                .endpoints()
+                .values());
     }
 }

@@ -251,7 +251,7 @@ public final class Scene {
 
     /// Returns the health, for tests that know that it is clear.
     public ClusterHealth.Clear clear() {
-        return (ClusterHealth.Clear) state().health();
+        return (ClusterHealth.Clear) ClusterHealth.of(state());
     }
 
     private EndpointView view(int number) {

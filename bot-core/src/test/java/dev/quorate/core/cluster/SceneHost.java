@@ -41,7 +41,7 @@ public final class SceneHost {
     public String dataMode = "700";
     public Optional<String> dataOwner = Optional.empty();
     public final List<String> entries = new ArrayList<>(List.of("member"));
-    public Optional<HostView.WalIdentity> wal;
+    public Optional<WalIdentity> wal;
     public Optional<LogEnd> end = Optional.empty();
     public Optional<DatabaseEnd> database = Optional.empty();
     public Optional<DataTimes> times = Optional.empty();
@@ -59,7 +59,7 @@ public final class SceneHost {
         machineId = "c0ffee00000000000000000000000" + (100 + number);
         bootId = "b007" + number;
         hostName = "node" + number;
-        wal = Optional.of(new HostView.WalIdentity(Scene.id(number), Scene.CLUSTER));
+        wal = Optional.of(new WalIdentity(Scene.id(number), Scene.CLUSTER));
         addDropIn("/etc/systemd/system/etcd2.service.d/20-cloudinit.conf", "0a".repeat(32));
         environment.put("ETCD_NAME", "node" + number);
         environment.put("ETCD_DATA_DIR", "/var/lib/etcd2");

@@ -35,7 +35,7 @@ final class SplitBrainTest {
 
     @Test
     void several_ways_to_one_server_are_no_split() {
-        assertThat(answeringAsOne().state().health()).isInstanceOf(ClusterHealth.Clear.class);
+        assertThat(ClusterHealth.of(answeringAsOne().state())).isInstanceOf(ClusterHealth.Clear.class);
         assertThat(sides(answeringAsOne())).isEmpty();
     }
 
@@ -49,7 +49,7 @@ final class SplitBrainTest {
     void two_machines_that_each_run_the_same_member_are_a_split() {
         var scene = answeringAsOne()
                 .unconfigured(3)
-                .host(2, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), Scene.CLUSTER)));
+                .host(2, host -> host.wal = Optional.of(new WalIdentity(Scene.id(1), Scene.CLUSTER)));
 
         assertThat(sides(scene)).containsExactly("10.0.1.1", "10.0.1.2");
     }

@@ -22,7 +22,10 @@ class TrustedMemberListTest {
     }
 
     private static List<String> voters(Scene scene) {
-        return scene.state().voterHosts().stream().map(Address::value).sorted().toList();
+        return TrustedMemberList.voterHosts(scene.state()).stream()
+                .map(Address::value)
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -47,7 +50,7 @@ class TrustedMemberListTest {
         var scene =
                 storing(List.of(zombie, elsewhere, entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")));
 
-        assertThat(scene.state().lastMemberList())
+        assertThat(TrustedMemberList.of(scene.state()).members())
                 .map(Member::id)
                 .containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
     }
@@ -57,13 +60,14 @@ class TrustedMemberListTest {
         var stranger = new MemberId(77);
         var scene = storing(List.of(entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")))
                 .host(4, host -> {
-                    host.wal = Optional.of(new HostView.WalIdentity(stranger, new ClusterId(99)));
+                    host.wal = Optional.of(new WalIdentity(stranger, new ClusterId(99)));
                     host.database = Optional.of(DatabaseEnd.of(9000, 9100)
                             .withMembersAndLearners(
                                     List.of(new StoredMembers.One(stranger, false, "http://10.0.1.4:2380"))));
                 });
 
-        assertThat(scene.state().withLineage(Lineage.of(Scene.CLUSTER)).lastMemberList())
+        assertThat(TrustedMemberList.of(scene.state().withLineage(Lineage.of(Scene.CLUSTER)))
+                        .members())
                 .map(Member::id)
                 .containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
     }
@@ -72,7 +76,7 @@ class TrustedMemberListTest {
     void the_list_of_a_restored_snapshot_is_not_the_new_cluster_s() {
         var scene = storing(List.of(new StoredMembers.One(new MemberId(77), false, "http://10.0.1.1:2380")));
 
-        assertThat(scene.state().lastMemberList()).isEmpty();
+        assertThat(TrustedMemberList.of(scene.state()).members()).isEmpty();
         assertThat(voters(scene)).hasSize(5);
     }
 }

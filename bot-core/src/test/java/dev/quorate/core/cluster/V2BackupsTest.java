@@ -18,7 +18,7 @@ class V2BackupsTest {
 
     private static ClusterState observe(long member, long cluster, String... entries) {
         var now = Instant.parse("2027-01-04T03:00:00Z");
-        var wal = new HostView.WalIdentity(new MemberId(member), new ClusterId(cluster));
+        var wal = new WalIdentity(new MemberId(member), new ClusterId(cluster));
         var data = HostView.DataDirectory.of("/var/lib/etcd2", true, "700", "etcd", List.of(entries), Optional.of(wal));
         var facts = new HostView.Facts(
                 "machine",

@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
@@ -125,7 +125,7 @@ final class FloodTest {
         assertThat(lines.get(gap))
                 .startsWith("# " + left.size() + " lines are left out here, because Chat limits the size of files; "
                         + "they are in run-1-1.log in the folder host-logs of the bot, and have the SHA-256 ")
-                .endsWith(Fingerprint.sha256(text(left)));
+                .endsWith(Sha256.of(text(left)));
         assertThat(lines.getLast()).startsWith("# 100000 ");
     }
 
@@ -184,7 +184,7 @@ final class FloodTest {
     }
 
     private static String ending(int lines, String above) {
-        return "# " + lines + " " + Fingerprint.sha256(above);
+        return "# " + lines + " " + Sha256.of(above);
     }
 
     private List<String> standing() {

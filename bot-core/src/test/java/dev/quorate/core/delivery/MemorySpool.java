@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
@@ -22,8 +22,7 @@ final class MemorySpool implements HostOutputSpool {
         var before = files.getOrDefault(file, "");
         var text = String.join("\n", lines) + "\n";
         files.put(file, before + text);
-        return new Slice(
-                file, before.length(), before.length() + text.length(), lines.size(), left, Fingerprint.sha256(text));
+        return new Slice(file, before.length(), before.length() + text.length(), lines.size(), left, Sha256.of(text));
     }
 
     void remove(String file) {

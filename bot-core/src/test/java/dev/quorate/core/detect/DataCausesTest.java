@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.MemberId;
@@ -20,6 +19,7 @@ import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.WalIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class DataCausesTest {
     void the_empty_data_of_another_cluster_is_named_as_foreign() {
         var host = BrokenHost.ofThree().where(one -> {
             one.end = Optional.of(new LogEnd(1, 2, 2, 1, false));
-            one.wal = Optional.of(new HostView.WalIdentity(new MemberId(7), new ClusterId(0xabc)));
+            one.wal = Optional.of(new WalIdentity(new MemberId(7), new ClusterId(0xabc)));
         });
         assertThat(commands(host.finding("cluster-id-mismatch"))).endsWith("replace member 10.0.1.2");
     }
@@ -210,7 +210,7 @@ final class DataCausesTest {
     @Test
     void data_of_another_cluster_names_both_ids() {
         var host = BrokenHost.ofThree()
-                .where(one -> one.wal = Optional.of(new HostView.WalIdentity(Scene.id(2), new ClusterId(0xabc))));
+                .where(one -> one.wal = Optional.of(new WalIdentity(Scene.id(2), new ClusterId(0xabc))));
         assertThat(evidence(host.finding("cluster-id-mismatch")).getFirst()).contains("abc", Scene.CLUSTER.toString());
     }
 

@@ -48,7 +48,8 @@ final class FingerprintReaderTest {
     @Test
     void each_fact_of_a_cluster_on_hosts_has_a_kind_and_one_of_another_version_has_none() {
         var nothing = new Fingerprint(new TreeMap<>());
-        var all = Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE).state().fingerprint();
+        var all = Fingerprint.of(
+                Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE).state());
 
         assertThat(changes(nothing, all).stream().map(FactChange::kind).distinct())
                 .hasSize(11)
@@ -70,12 +71,9 @@ final class FingerprintReaderTest {
 
     @Test
     void taking_back_all_changes_gives_the_earlier_fingerprint() {
-        var before = Scene.of(3).state().fingerprint();
-        var after = Scene.of(3)
-                .gone(2)
-                .alarm(Scene.id(1), Alarm.Kind.NOSPACE)
-                .state()
-                .fingerprint();
+        var before = Fingerprint.of(Scene.of(3).state());
+        var after = Fingerprint.of(
+                Scene.of(3).gone(2).alarm(Scene.id(1), Alarm.Kind.NOSPACE).state());
 
         assertThat(after).isNotEqualTo(before);
         assertThat(new FingerprintReader(after).without(before.differences(after)))
@@ -83,7 +81,7 @@ final class FingerprintReaderTest {
     }
 
     private static FingerprintReader read(Scene scene) {
-        return new FingerprintReader(scene.state().fingerprint());
+        return new FingerprintReader(Fingerprint.of(scene.state()));
     }
 
     private static List<FactChange> changes(Fingerprint before, Fingerprint after) {

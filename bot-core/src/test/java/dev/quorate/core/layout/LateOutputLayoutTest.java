@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,8 +25,7 @@ final class LateOutputLayoutTest {
                         second -> assertThat(second).startsWith("== step 2: ").endsWith(", 1 line"));
         assertThat(text).containsSubsequence("== step 1", "| a\n", "| == step 9: forged\n", "== step 2", "| b\n");
         var above = text.substring(0, text.indexOf("# "));
-        assertThat(text)
-                .endsWith("# 3 lines in 2 journals; SHA-256 of everything above: " + Fingerprint.sha256(above) + "\n");
+        assertThat(text).endsWith("# 3 lines in 2 journals; SHA-256 of everything above: " + Sha256.of(above) + "\n");
     }
 
     @Test

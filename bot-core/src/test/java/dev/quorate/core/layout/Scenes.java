@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -63,7 +64,7 @@ public final class Scenes {
 
     /// Stands for the plan's digest, so that the golden cards do not change with the stored form of plans.
     public static Digest digestOf(Plan plan) {
-        return new Digest(Fingerprint.sha256(plan.title() + plan.steps().size()));
+        return new Digest(Sha256.of(plan.title() + plan.steps().size()));
     }
 
     public static Card card(
@@ -292,7 +293,7 @@ public final class Scenes {
                 "Write a temporary drop-in on " + host,
                 host.value(),
                 new Action.WriteDropIn(host, UNIT, DROP_IN, CONTENT),
-                new HostCheck.DropInOnDisk(host, DROP_IN, Fingerprint.sha256(CONTENT)),
+                new HostCheck.DropInOnDisk(host, DROP_IN, Sha256.of(CONTENT)),
                 "delete the drop-in on " + host,
                 new Action.RemoveDropIn(host, UNIT, DROP_IN));
     }

@@ -2,8 +2,8 @@ package dev.quorate.core.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.run.SampleRuns;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PlanPlainTextTest {
     private static String anonymous(String text) {
         var plan = Plans.replace();
-        return text.replace(Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8), "STATE---");
+        return text.replace(Sha256.of(plan.fingerprint().hex()).substring(0, 8), "STATE---");
     }
 
     @Test

@@ -98,7 +98,7 @@ final class ElectionTest {
 
     private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
         var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), etcd, cluster);
-        return new Observer(clock).observe(clusterPorts, Purpose.DECISION).health();
+        return ClusterHealth.of(new Observer(clock).observe(clusterPorts, Purpose.DECISION));
     }
 
     /// The members answer, but serve no reads until a leader is elected.

@@ -59,7 +59,7 @@ final class HashReaderTest {
                 cluster, view -> behind(view, missing, 0), revision -> new DataHash.Hashed(revision, 0, 7));
         var seen = new Observer(clock).observe(new ReadOnlyCluster(inventory, early, cluster), Purpose.DECISION);
         var hashed = new HashReader(new ReadOnlyCluster(inventory, later, cluster), clock).addHashes(seen);
-        return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
+        return DataComparison.of(hashed, (ClusterHealth.Clear) ClusterHealth.of(hashed));
     }
 
     private static EndpointView behind(EndpointView view, long revisions, long entries) {
@@ -94,6 +94,6 @@ final class HashReaderTest {
         var inventory = cluster.inventory(List.of("console:ops"));
         var seen = new Observer(clock).observe(new ReadOnlyCluster(inventory, cluster, cluster), Purpose.DECISION);
         var hashed = new HashReader(new ReadOnlyCluster(inventory, afterTheLook, cluster), clock).addHashes(seen);
-        return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
+        return DataComparison.of(hashed, (ClusterHealth.Clear) ClusterHealth.of(hashed));
     }
 }

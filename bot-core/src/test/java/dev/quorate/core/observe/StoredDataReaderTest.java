@@ -55,7 +55,7 @@ final class StoredDataReaderTest {
 
         var seen = new StoredDataReader(clusterPorts, clock).addStoredData(looked);
 
-        assertThat(new Copies(seen, (ClusterHealth.Clear) seen.health()).standing(DOWN))
+        assertThat(new Copies(seen, (ClusterHealth.Clear) ClusterHealth.of(seen)).standing(DOWN))
                 .isInstanceOf(lacking ? Copies.Apart.class : Copies.Covered.class);
     }
 

@@ -114,7 +114,7 @@ final class TimeoutPolicyTest {
     void a_bot_that_needs_three_seconds_for_every_answer_still_sees_the_quorum() throws Exception {
         var overloaded = new ReadOnlyCluster(clusterPorts.inventory(), new SlowEtcd(cluster), cluster);
 
-        assertThat(new Observer(clock).observe(overloaded, Purpose.DECISION).health())
+        assertThat(ClusterHealth.of(new Observer(clock).observe(overloaded, Purpose.DECISION)))
                 .isInstanceOf(ClusterHealth.Clear.class);
     }
 
@@ -164,9 +164,8 @@ final class TimeoutPolicyTest {
     void an_answer_gives_a_slow_member_on_a_living_host_its_second_try() throws Exception {
         change = view -> isTry(1, view) ? late(view) : view;
 
-        var health = new Observer(clock)
-                .observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen))
-                .health();
+        var health = ClusterHealth.of(
+                new Observer(clock).observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen)));
 
         assertThat(((ClusterHealth.Clear) health).quorum().healthy()).isEqualTo(3);
     }
@@ -215,9 +214,8 @@ final class TimeoutPolicyTest {
         var timeouts = new AtomicInteger(3);
         change = view -> timeouts.getAndDecrement() > 0 ? late(view) : view;
 
-        assertThat(new Observer(clock)
-                        .observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen))
-                        .health())
+        assertThat(ClusterHealth.of(
+                        new Observer(clock).observe(clusterPorts, new Purpose.ForAnswer(List.of(), seen -> seen))))
                 .isInstanceOf(ClusterHealth.Clear.class);
     }
 
@@ -238,7 +236,7 @@ final class TimeoutPolicyTest {
 
     private int healthy() throws InterruptedException {
         tries.clear();
-        var health = new Observer(clock).observe(clusterPorts, Purpose.DECISION).health();
+        var health = ClusterHealth.of(new Observer(clock).observe(clusterPorts, Purpose.DECISION));
         return ((ClusterHealth.Clear) health).quorum().healthy();
     }
 

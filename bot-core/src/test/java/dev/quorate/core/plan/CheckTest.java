@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.WalIdentity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -773,7 +774,7 @@ class CheckTest {
     }
 
     private static HostCheck.HoldsLog holdsLog(int number) {
-        return new HostCheck.HoldsLog(HOST, DATA, new HostView.WalIdentity(Scene.id(number), Scene.CLUSTER));
+        return new HostCheck.HoldsLog(HOST, DATA, new WalIdentity(Scene.id(number), Scene.CLUSTER));
     }
 
     private static Scene gone() {
@@ -831,7 +832,7 @@ class CheckTest {
                 row(
                         "the log of another",
                         restarts,
-                        host(host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER))),
+                        host(host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER))),
                         "never",
                         "has the data of member"),
                 row("settings differ", restarts, host(host -> host.environment.clear()), "not", "not as planned"),

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
@@ -49,8 +50,8 @@ public final class Plans {
                 Scene.CLUSTER,
                 "3.4.23",
                 seen.at(),
-                seen.fingerprint(),
-                Arithmetic.of((ClusterHealth.Clear) seen.health()),
+                Fingerprint.of(seen),
+                Arithmetic.of((ClusterHealth.Clear) ClusterHealth.of(seen)),
                 List.of(new HostFocus(HOST, UNIT, DATA, "")),
                 new Remarks(List.of(Remark.aboutHost("it", Remark.Kind.MEMBER_DOWN, "it is down: connection refused"))),
                 steps);

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScenePod;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -136,7 +137,7 @@ final class PodCheckRows {
     private static Scene silentLearner(int owner, long revision, int listed, long bytes) {
         var members = List.of(new StoredMembers.One(Scene.id(listed), true, ""));
         return held(true, ENDED).learner(2).silent(2).host(2, host -> {
-            host.wal = Optional.of(new HostView.WalIdentity(Scene.id(owner), Scene.CLUSTER));
+            host.wal = Optional.of(new WalIdentity(Scene.id(owner), Scene.CLUSTER));
             host.database = Optional.of(DatabaseEnd.of(revision, 100)
                     .withMembersAndLearners(members)
                     .withBytes(bytes));

@@ -3,10 +3,10 @@ package dev.quorate.core.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -51,7 +51,7 @@ final class ClusterOverlapTest {
     void two_etcds_on_the_same_hosts_are_apart() {
         var events = down(host -> {
             host.dataPath = "/var/lib/events";
-            host.wal = host.wal.map(log -> new HostView.WalIdentity(log.member(), new ClusterId(7)));
+            host.wal = host.wal.map(log -> new WalIdentity(log.member(), new ClusterId(7)));
         });
 
         assertThat(of(down(_ -> {}), events, new Url("http", "10.0.1.1", 2381)))

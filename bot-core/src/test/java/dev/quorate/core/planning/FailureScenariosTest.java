@@ -2,8 +2,10 @@ package dev.quorate.core.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Version;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +17,10 @@ final class FailureScenariosTest {
 
         var supposed = failures.withOnlySurvivor(scene.clear().members().getFirst());
 
-        assertThat(supposed.clusterVersion()).contains(new Version(3, 4, 0));
-        assertThat(supposed.lastMemberList())
+        assertThat(ClusterVersion.of(supposed)).contains(new Version(3, 4, 0));
+        assertThat(TrustedMemberList.of(supposed).members())
                 .flatExtracting(Member::peerUrls)
                 .containsExactly(Scene.peer(1), Scene.peer(2), Scene.peer(3));
-        assertThat(failures.withAllDataLost().lastMemberList()).isEmpty();
+        assertThat(TrustedMemberList.of(failures.withAllDataLost()).members()).isEmpty();
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.ClusterIdGuard;
 import dev.quorate.core.recording.PastRun.Kind;
@@ -127,9 +127,8 @@ final class LineageReaderTest {
     @Test
     void the_id_from_before_a_restore_by_hand_is_accepted_only_next_to_a_log_of_the_pinned_one() {
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST));
-        var withLog = Scene.of(3)
-                .silent(1)
-                .host(1, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), BY_HAND)));
+        var withLog =
+                Scene.of(3).silent(1).host(1, host -> host.wal = Optional.of(new WalIdentity(Scene.id(1), BY_HAND)));
 
         assertThat(ClusterIdGuard.findRefusal(withLog.state().withLineage(lineage)))
                 .isEmpty();

@@ -6,6 +6,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.Scene;
@@ -116,7 +117,7 @@ public final class SampleRuns {
                 mark,
                 "proven",
                 new Evidence(POSTED, "3 endpoints and 3 hosts", Duration.ofMillis(40)),
-                Plans.scene().state().fingerprint(),
+                Fingerprint.of(Plans.scene().state()),
                 new Quorum(3, 2),
                 false,
                 Optional.empty());

@@ -44,8 +44,8 @@ class StateDriftTest {
         return StateDrift.findUnexplained(
                 Plans.replace(),
                 begun,
-                Plans.scene().state().fingerprint(),
-                scene(bend).state().fingerprint());
+                Fingerprint.of(Plans.scene().state()),
+                Fingerprint.of(scene(bend).state()));
     }
 
     static Stream<Arguments> explained() {
@@ -99,8 +99,8 @@ class StateDriftTest {
 
     @Test
     void a_removed_member_that_is_listed_again_stops_the_run() {
-        var removed = scene(scene -> scene.gone(2)).state().fingerprint();
-        var fallenBack = Plans.scene().state().fingerprint();
+        var removed = Fingerprint.of(scene(scene -> scene.gone(2)).state());
+        var fallenBack = Fingerprint.of(Plans.scene().state());
 
         assertThat(StateDrift.findUnexplained(Plans.replace(), 4, removed, fallenBack))
                 .extracting(Fingerprint.Difference::key)
@@ -122,7 +122,7 @@ class StateDriftTest {
                 plan.focus(),
                 plan.remarks(),
                 List.of(plan.step(3)));
-        var baseline = Scene.of(3).state().fingerprint();
+        var baseline = Fingerprint.of(Scene.of(3).state());
         assertThat(StateDrift.findUnexplained(removal, 1, baseline, gone(2))).isEmpty();
         assertThat(StateDrift.findUnexplained(removal, 1, baseline, gone(3)))
                 .extracting(Fingerprint.Difference::key)
@@ -133,25 +133,23 @@ class StateDriftTest {
     }
 
     private static Fingerprint gone(int ended) {
-        return Scene.of(3)
+        return Fingerprint.of(Scene.of(3)
                 .gone(2)
                 .host(ended, host -> host.activeState = "inactive")
-                .state()
-                .fingerprint();
+                .state());
     }
 
     @Test
     void what_a_step_was_proven_in_becomes_the_baseline_but_for_what_it_does_not_explain() {
         var plan = Plans.replace();
-        var baseline = Plans.scene().state().fingerprint();
-        var proof = Plans.scene()
+        var baseline = Fingerprint.of(Plans.scene().state());
+        var proof = Fingerprint.of(Plans.scene()
                 .gone(2)
                 .silent(3)
                 .leads(1)
                 .host(3, host -> host.bootId = "other")
                 .alarm(Scene.id(1), Alarm.Kind.NOSPACE)
-                .state()
-                .fingerprint();
+                .state());
         var accepted = StateDrift.nextBaseline(plan, 3, baseline, proof);
         assertThat(accepted.facts()).doesNotContainKey("member/" + Scene.id(2));
         assertThat(StateDrift.findUnexplained(plan, 3, accepted, proof))
@@ -159,8 +157,8 @@ class StateDriftTest {
                 .extracting(Fingerprint.Difference::kind)
                 .containsExactly("alarm", "boot", "health", "version");
         assertThat(StateDrift.nextBaseline(
-                        plan, 3, baseline, Plans.scene().gone(2).state().fingerprint()))
-                .isEqualTo(Plans.scene().gone(2).state().fingerprint());
+                        plan, 3, baseline, Fingerprint.of(Plans.scene().gone(2).state())))
+                .isEqualTo(Fingerprint.of(Plans.scene().gone(2).state()));
     }
 
     @Test
@@ -176,20 +174,20 @@ class StateDriftTest {
                 30);
         var before = Scene.of(3).learner(4).state();
         var plan = Plans.of(Plans.ask("alice", Optional.empty()), before, List.of(promotion));
-        var after = Scene.of(3).with(4, "node4", false).state().fingerprint();
-        assertThat(StateDrift.findUnexplained(plan, 1, before.fingerprint(), after))
+        var after = Fingerprint.of(Scene.of(3).with(4, "node4", false).state());
+        assertThat(StateDrift.findUnexplained(plan, 1, Fingerprint.of(before), after))
                 .isEmpty();
-        assertThat(StateDrift.findUnexplained(plan, 0, before.fingerprint(), after))
+        assertThat(StateDrift.findUnexplained(plan, 0, Fingerprint.of(before), after))
                 .isNotEmpty();
-        var gone = Scene.of(3).gone(4).state().fingerprint();
-        assertThat(StateDrift.findUnexplained(plan, 1, before.fingerprint(), gone))
+        var gone = Fingerprint.of(Scene.of(3).gone(4).state());
+        assertThat(StateDrift.findUnexplained(plan, 1, Fingerprint.of(before), gone))
                 .isNotEmpty();
     }
 
     @Test
     void a_voter_that_got_better_is_no_drift_and_one_that_got_worse_is() {
-        var better = Scene.of(3).state().fingerprint();
-        var worse = Scene.of(3).silent(3).state().fingerprint();
+        var better = Fingerprint.of(Scene.of(3).state());
+        var worse = Fingerprint.of(Scene.of(3).silent(3).state());
         var plan = Plans.of(Plans.replace().ask(), Scene.of(3).state(), Plans.steps());
         assertThat(StateDrift.findUnexplained(plan, 0, better, worse))
                 .extracting(Fingerprint.Difference::kind)
@@ -201,8 +199,8 @@ class StateDriftTest {
         return !StateDrift.findBlockingUndo(
                         Plans.replace(),
                         6,
-                        Plans.scene().state().fingerprint(),
-                        scene(bend).state().fingerprint())
+                        Fingerprint.of(Plans.scene().state()),
+                        Fingerprint.of(scene(bend).state()))
                 .isEmpty();
     }
 
@@ -225,7 +223,7 @@ class StateDriftTest {
 
     @Test
     void another_cluster_at_the_same_endpoints_hinders_whatever_else_is_as_it_was() {
-        var before = Plans.scene().state().fingerprint();
+        var before = Fingerprint.of(Plans.scene().state());
         var facts = new TreeMap<>(before.facts());
         facts.put("cluster", "another");
         assertThat(StateDrift.findBlockingUndo(Plans.replace(), 6, before, new Fingerprint(facts)))
@@ -240,23 +238,22 @@ class StateDriftTest {
         assertThat(StateDrift.findBlockingUndo(
                         Plans.replace(),
                         6,
-                        blind.state().fingerprint(),
-                        Plans.scene().state().fingerprint()))
+                        Fingerprint.of(blind.state()),
+                        Fingerprint.of(Plans.scene().state())))
                 .isEmpty();
     }
 
     @Test
     void a_new_boot_id_alone_stops_nobody() {
-        var rebooted = scene(scene -> scene.host(2, host -> host.bootId = "other"))
-                .state()
-                .fingerprint();
+        var rebooted = Fingerprint.of(
+                scene(scene -> scene.host(2, host -> host.bootId = "other")).state());
         assertThat(StateDrift.findBlocking(SampleRuns.progress("permitted did:1 did:2"), rebooted))
                 .isEmpty();
         assertThat(StateDrift.findBlocking(SampleRuns.progress("permitted did:1 did:2 stop stopped abort"), rebooted))
                 .isEmpty();
         assertThat(StateDrift.findBlocking(
                         SampleRuns.progress("permitted did:1 did:2 stop stopped abort"),
-                        scene(scene -> scene.gone(3)).state().fingerprint()))
+                        Fingerprint.of(scene(scene -> scene.gone(3)).state())))
                 .isNotEmpty();
     }
 
@@ -279,11 +276,11 @@ class StateDriftTest {
     @Test
     void the_member_that_a_step_adds_is_explained_and_no_other() {
         var plan = one(new Action.AddLearner(Scene.peer(4)), Scene.of(3));
-        var before = Scene.of(3).state().fingerprint();
-        var ours = Scene.of(3).learner(4).state().fingerprint();
+        var before = Fingerprint.of(Scene.of(3).state());
+        var ours = Fingerprint.of(Scene.of(3).learner(4).state());
         assertThat(kinds(plan, before, ours)).doesNotContain("member", "health", "version");
         assertThat(kinds(plan, ours, before)).as("gone again").doesNotContain("member", "health", "version");
-        assertThat(kinds(plan, before, Scene.of(3).learner(5).state().fingerprint()))
+        assertThat(kinds(plan, before, Fingerprint.of(Scene.of(3).learner(5).state())))
                 .contains("member");
     }
 
@@ -291,12 +288,12 @@ class StateDriftTest {
     @Test
     void the_member_that_a_step_adds_is_found_by_any_of_its_peer_urls() {
         var plan = one(new Action.AddLearner(Scene.peer(4)), Scene.of(3));
-        var before = Scene.of(3).state().fingerprint();
+        var before = Fingerprint.of(Scene.of(3).state());
         var first = Scene.of(3)
                 .member(4, Member.of(Scene.id(4), "", List.of(Scene.peer(4), Scene.peer(44)), List.of(), true));
-        assertThat(kinds(plan, before, first.state().fingerprint())).doesNotContain("member");
+        assertThat(kinds(plan, before, Fingerprint.of(first.state()))).doesNotContain("member");
         var longer = Scene.of(3).member(4, Member.of(Scene.id(4), "", List.of(Scene.peer(44)), List.of(), true));
-        assertThat(kinds(plan, before, longer.state().fingerprint())).contains("member");
+        assertThat(kinds(plan, before, Fingerprint.of(longer.state()))).contains("member");
     }
 
     static Stream<Action> ofOthers() {
@@ -315,15 +312,15 @@ class StateDriftTest {
         var plan = one(action, Scene.of(3));
         assertThat(kinds(
                         plan,
-                        Scene.of(3).state().fingerprint(),
-                        Scene.of(3).gone(3).state().fingerprint()))
+                        Fingerprint.of(Scene.of(3).state()),
+                        Fingerprint.of(Scene.of(3).gone(3).state())))
                 .contains("member");
     }
 
     @Test
     void a_member_whose_url_a_step_changes_is_explained_and_no_other() {
         var plan = one(new Action.UpdatePeerUrl(Scene.id(2), Scene.peer(22)), Scene.of(3));
-        var before = Scene.of(3).state().fingerprint();
+        var before = Fingerprint.of(Scene.of(3).state());
         assertThat(kinds(plan, before, moved(2))).doesNotContain("member");
         assertThat(kinds(plan, before, moved(3))).contains("member");
     }
@@ -335,7 +332,7 @@ class StateDriftTest {
                 List.of(Scene.peer(10 * number + number)),
                 List.of(Scene.client(number)),
                 false);
-        return Scene.of(3).member(number, moved).state().fingerprint();
+        return Fingerprint.of(Scene.of(3).member(number, moved).state());
     }
 
     private static List<String> kinds(Plan plan, Fingerprint was, Fingerprint is) {
@@ -346,15 +343,14 @@ class StateDriftTest {
 
     @Test
     void a_cluster_that_had_no_quorum_may_have_one_after_the_first_start_and_its_hosts_are_as_they_were() {
-        var lost = Scene.of(3)
+        var lost = Fingerprint.of(Scene.of(3)
                 .reading(1, EndpointView.NotCurrent.of("no quorum"))
                 .silent(2)
                 .silent(3)
-                .state()
-                .fingerprint();
-        var back = Scene.of(3).state().fingerprint();
-        var rebooted =
-                Scene.of(3).host(3, host -> host.bootId = "other").state().fingerprint();
+                .state());
+        var back = Fingerprint.of(Scene.of(3).state());
+        var rebooted = Fingerprint.of(
+                Scene.of(3).host(3, host -> host.bootId = "other").state());
         var start = one(new Action.Start(Scene.address(2), "etcd2.service", Scene.peer(2)), Scene.of(3));
         assertThat(lost.facts()).containsEntry("cluster", Fingerprint.NO_QUORUM);
         assertThat(StateDrift.findUnexplained(start, 1, lost, back)).isEmpty();
@@ -365,7 +361,7 @@ class StateDriftTest {
         var look = one(new Action.Fence(Scene.address(2), "etcd2.service"), Scene.of(3));
         assertThat(StateDrift.findUnexplained(look, 1, lost, back)).isNotEmpty();
         assertThat(StateDrift.findUnexplained(
-                        start, 1, back, Scene.of(3).gone(3).state().fingerprint()))
+                        start, 1, back, Fingerprint.of(Scene.of(3).gone(3).state())))
                 .isNotEmpty();
     }
 
@@ -387,11 +383,9 @@ class StateDriftTest {
     /// Only a recovery of etcd 2 does this.
     @Test
     void the_quorum_that_a_lone_voter_loses_to_the_voter_added_to_it_is_explained_in_a_disaster_only() {
-        var alone = Scene.of(1).state().fingerprint();
-        var stalled = Scene.of(1)
-                .reading(1, EndpointView.NotCurrent.of("no quorum"))
-                .state()
-                .fingerprint();
+        var alone = Fingerprint.of(Scene.of(1).state());
+        var stalled = Fingerprint.of(
+                Scene.of(1).reading(1, EndpointView.NotCurrent.of("no quorum")).state());
         assertThat(StateDrift.findUnexplained(adding(Risk.DISASTER), 1, alone, stalled))
                 .isEmpty();
         assertThat(StateDrift.findUnexplained(adding(Risk.DISASTER), 0, alone, stalled))
@@ -414,8 +408,8 @@ class StateDriftTest {
                         new Check.Anything(),
                         new Undo.NotNeeded(),
                         60)));
-        var before = Scene.of(3).state().fingerprint();
-        var after = Scene.of(3).silent(1).leads(2).state().fingerprint();
+        var before = Fingerprint.of(Scene.of(3).state());
+        var after = Fingerprint.of(Scene.of(3).silent(1).leads(2).state());
         assertThat(StateDrift.findUnexplained(plan, 1, before, after)).isEmpty();
         assertThat(StateDrift.findUnexplained(plan, 0, before, after)).isNotEmpty();
     }
@@ -435,8 +429,8 @@ class StateDriftTest {
                         new Check.Anything(),
                         new Undo.NotNeeded(),
                         60)));
-        var before = Scene.of(3).state().fingerprint();
-        var masked = Scene.of(3).host(3, SceneHost::fenced).state().fingerprint();
+        var before = Fingerprint.of(Scene.of(3).state());
+        var masked = Fingerprint.of(Scene.of(3).host(3, SceneHost::fenced).state());
         assertThat(StateDrift.findUnexplained(plan, 1, before, before)).isEmpty();
         assertThat(StateDrift.findUnexplained(plan, 1, before, masked)).isNotEmpty();
     }

@@ -55,7 +55,8 @@ final class ClusterPortsTest {
 
     private final SimulatedCluster cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
     private final Recording ports = new Recording();
-    private ClusterPorts door = new ClusterPorts(cluster.inventory(List.of()), ports, ports);
+    private ClusterPorts door =
+            ManagedCluster.of(cluster.inventory(List.of()), ports, ports).ports();
 
     /// `action` is tried with the permit for a plan whose only step is `planned`.
     record Attempt(Action planned, Action action) {}
@@ -119,7 +120,7 @@ final class ClusterPortsTest {
     @Test
     void the_permit_of_another_cluster_is_refused() {
         var other = new SimulatedCluster(new ClusterName("prod-us"), 3, new SettableClock(Scene.AT));
-        door = new ClusterPorts(other.inventory(List.of()), ports, ports);
+        door = ManagedCluster.of(other.inventory(List.of()), ports, ports).ports();
 
         assertRefused(() -> execute(permitFor(START), START));
     }

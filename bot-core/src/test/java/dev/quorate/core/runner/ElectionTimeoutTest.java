@@ -72,7 +72,8 @@ final class ElectionTimeoutTest {
     private static Duration deadline(Scene scene) throws InterruptedException {
         var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
         var etcd = new Waiting();
-        new ClusterPorts(cluster.inventory(List.of("console:ops")), etcd, cluster)
+        ManagedCluster.of(cluster.inventory(List.of("console:ops")), etcd, cluster)
+                .ports()
                 .execute(
                         Permits.of(Plans.replace()),
                         new Action.RemoveMember(Scene.id(2)),

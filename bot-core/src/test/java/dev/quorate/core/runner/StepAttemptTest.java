@@ -2,6 +2,7 @@ package dev.quorate.core.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.plan.Action;
@@ -74,7 +75,7 @@ final class StepAttemptTest {
                 plan.clusterId(),
                 plan.versions(),
                 plan.observedAt(),
-                lost.fingerprint(),
+                Fingerprint.of(lost),
                 plan.start(),
                 plan.focus(),
                 plan.remarks(),

@@ -373,8 +373,8 @@ final class ExpiredSnapshotFinderTest {
         add(10, restored(10));
         var seen = observe(now());
 
-        assertThat(seen.withExam(seen.exam()).catalog()).isSameAs(seen.catalog());
-        assertThat(seen.withSnapshots(List.of()).catalog().all()).isEmpty();
+        assertThat(SnapshotCatalog.of(seen.withExam(seen.exam()))).isSameAs(SnapshotCatalog.of(seen));
+        assertThat(SnapshotCatalog.of(seen.withSnapshots(List.of())).all()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.Findings;
@@ -32,7 +33,7 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
 
     /// For `quorate init`, which reads no host: only the versions, the learners, and the members without an endpoint.
     static List<CheckLine> checkMemberList(ClusterState seen) {
-        var odd = seen.lastMemberList().stream()
+        var odd = TrustedMemberList.of(seen).members().stream()
                 .filter(member -> member.learner() || !seen.asked(member))
                 .toList();
         var findings = Findings.detect(seen).stream()
@@ -43,7 +44,7 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
     /// A member without an endpoint only seems to be down, so its cure is in the configuration.
     private CheckLine toLine(Finding finding) {
         var line = CheckLine.of(seen.name(), finding);
-        var lacksEndpoint = seen.lastMemberList().stream()
+        var lacksEndpoint = TrustedMemberList.of(seen).members().stream()
                 .filter(member -> member.started() && !seen.asked(member) && finding.isOn(member.address()))
                 .anyMatch(member -> finding.layer() == Layer.UNKNOWN || member.learner());
         var cure = "add its client URL to clusters." + seen.name() + ".endpoints; without it the member counts as down";
@@ -72,8 +73,8 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
     /// The detectors judge the units of members only.
     private Optional<CheckLine> checkSpare(HostView host) {
         var at = host.address();
-        if (seen.voterHosts().contains(at)
-                || seen.lastMemberList().stream().anyMatch(member -> member.isAt(at))
+        if (TrustedMemberList.voterHosts(seen).contains(at)
+                || TrustedMemberList.of(seen).members().stream().anyMatch(member -> member.isAt(at))
                 || findings.stream().anyMatch(finding -> finding.isOn(at))) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PreStopHook;
@@ -90,7 +91,10 @@ record PodRepairLines(ClusterState seen) {
         }
         var scope = listPods(repair, ready)
                 + describeMissingRole(repair)
-                + (repair == Repair.RESTORE && seen.snapshot().isEmpty() ? ". There is no snapshot yet" : "");
+                + (repair == Repair.RESTORE
+                                && SnapshotCatalog.of(seen).latestToRestore().isEmpty()
+                        ? ". There is no snapshot yet"
+                        : "");
         if (ScenarioResult.combine(ready).verdict() instanceof Verdict.Unchecked(var why)) {
             return Optional.of(ok(name(repair) + " would probably work" + scope + ". " + why));
         }

@@ -2,6 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Verdict;
@@ -76,7 +77,8 @@ record RepairReadinessCheck(ClusterState seen) {
             return CheckLine.fail(
                     withPrefix(describeOutcome(repair, "not work", failing) + ". " + all.causes()), all.cures());
         }
-        if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
+        if (repair == Repair.RESTORE
+                && SnapshotCatalog.of(seen).latestToRestore().isEmpty()) {
             return CheckLine.warn(
                     withPrefix("`restore cluster` has no snapshot to restore"
                             + (all.verdict() instanceof Verdict.Holds ? "; the hosts are ready for one" : "")),
@@ -91,7 +93,7 @@ record RepairReadinessCheck(ClusterState seen) {
 
     private String describeOutcome(Repair repair, String work, List<ScenarioResult> cases) {
         var hosts = cases.stream().flatMap(one -> one.host().stream()).sorted().collect(Collectors.joining(", "));
-        var snapshot = seen.snapshot().map(newest -> " from " + newest.fileName());
+        var snapshot = SnapshotCatalog.of(seen).latestToRestore().map(newest -> " from " + newest.fileName());
         return switch (repair) {
             case REPLACE -> "`replace member` would " + work + " for " + hosts;
             case RECOVER -> "`recover cluster` would " + work + " from " + hosts;

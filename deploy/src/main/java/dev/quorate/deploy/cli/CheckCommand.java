@@ -1,7 +1,8 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.CheckRunner;
 import dev.quorate.deploy.check.ClusterDiagnosisCheck;
@@ -151,11 +152,11 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
                 var live = new ArrayList<LiveCluster>();
                 for (var connected : clusters) {
                     var seen = connected.testEndpoints(clock, OBSERVATION_TIMEOUT);
-                    live.add(new LiveCluster(connected.inventory(), seen.health()));
+                    live.add(new LiveCluster(connected.inventory(), ClusterHealth.of(seen)));
                 }
                 lines.addAll(new HostFileLinter(live).lint(files));
             }
-            var names = Inventory.podNamesOf(clusters.stream().map(ConnectedCluster::inventory));
+            var names = PodNames.ofClusters(clusters.stream().map(ConnectedCluster::inventory));
             return lines.stream().map(line -> line.withPodNames(names)).toList();
         }
     }

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -60,7 +61,7 @@ public record CheckUpgradeCommand(
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
             var answer = new UpgradeInspector(cluster).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
-            var names = cluster.inventory().podNames();
+            var names = PodNames.of(cluster.inventory());
             var releases = CheckLine.ofReleases(seen.name(), ReleaseReport.ofUpgrade(seen, to, answer));
             var json = Stream.concat(toCheckLines(connected, answer).stream(), releases.stream())
                     .map(line -> line.withPodNames(names).toJson(now));

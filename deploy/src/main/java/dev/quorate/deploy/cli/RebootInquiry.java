@@ -9,6 +9,7 @@ import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.detect.reboot.RebootReason;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.PodNameShortener;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -90,7 +91,7 @@ final class RebootInquiry {
                 .toList();
         var concerned = new ArrayList<Map.Entry<ReadOnlyCluster, Target>>();
         for (var one : all) {
-            var mayHaveIt = addresses.isEmpty() && !(one.seen().health() instanceof ClusterHealth.Clear);
+            var mayHaveIt = addresses.isEmpty() && !(ClusterHealth.of(one.seen()) instanceof ClusterHealth.Clear);
             Stream.concat(Stream.of(one.target()), addresses.stream())
                     .filter(word -> mayHaveIt || !one.hostsNamed(word).isEmpty())
                     .findFirst()
@@ -128,7 +129,7 @@ final class RebootInquiry {
         var text = new RebootText(allowsUnchecked ? verdict.allowingUnchecked() : verdict, seen);
         var planner =
                 new PlanFactory(Runbooks.all(), new KeyWorkQueue(clock)).plannerForAnswer(cluster, clock, question);
-        var names = cluster.inventory().podNames();
+        var names = PodNames.of(cluster.inventory());
         return new RebootAnswer.Judged(text, new PodNameShortener(names).shorten(text.toReport(planner)), names);
     }
 }

@@ -19,7 +19,7 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.rehearsal.RehearsalKeysCluster;
 import dev.quorate.core.rehearsal.RehearsalValues;
-import dev.quorate.core.runner.ClusterPorts;
+import dev.quorate.core.runner.ManagedCluster;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.snapshot.SnapshotSource;
@@ -103,7 +103,7 @@ final class RehearsalBot implements AutoCloseable {
 
     /// Creates the engine and its watch, without a console or a page.
     static Engine createEngine(RehearsalCluster cluster, Inventory inventory, People people, Store store, Clock clock) {
-        var ports = List.of(new ClusterPorts(inventory, cluster, cluster));
+        var ports = List.of(ManagedCluster.of(inventory, cluster, cluster));
         return new Engine(
                 new EngineParts(
                         ports,

@@ -3,9 +3,11 @@ package dev.quorate.deploy.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.PodNameShortener;
+import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.ClientsReader;
@@ -43,7 +45,7 @@ record StandaloneQuestionRunner(
         String changeKey() {
             var causes = report.findings().stream()
                     .map(finding -> finding.code().id() + finding.subject().word());
-            return causes.toList() + seen.fingerprint().hex();
+            return causes.toList() + Fingerprint.of(seen).hex();
         }
 
         boolean isHealthy() {
@@ -108,7 +110,7 @@ record StandaloneQuestionRunner(
 
     private void print(ClusterAnswer answer) {
         var now = clock.now();
-        var report = new PodNameShortener(answer.cluster().inventory().podNames()).shorten(answer.report());
+        var report = new PodNameShortener(PodNames.of(answer.cluster().inventory())).shorten(answer.report());
         var json = JsonNodeFactory.instance
                 .objectNode()
                 .put("at", now.toString())

@@ -19,7 +19,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.recording.RetentionClock;
-import dev.quorate.core.runner.ClusterPorts;
+import dev.quorate.core.runner.ManagedCluster;
 import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.deploy.chats.ChatService.Connection;
@@ -121,7 +121,7 @@ final class Bot {
         site.map(WebSite::signInLinks).ifPresent(engine::connect);
         snapshots = new SnapshotThread(
                 configuration,
-                clusters.stream().map(ClusterPorts::reader).toList(),
+                clusters.stream().map(ManagedCluster::reader).toList(),
                 engine,
                 this::mayChangeClusters,
                 clock);
@@ -357,10 +357,10 @@ final class Bot {
         return parked;
     }
 
-    private ClusterPorts connectCluster(ClusterSettings cluster) {
+    private ManagedCluster connectCluster(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
         ports.open().forEach(openResources::push);
-        return new ClusterPorts(
+        return ManagedCluster.of(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), this::mayChangeClusters),
                 new LeaderOnlyHosts(ports.hosts(), this::mayChangeClusters),

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -64,7 +64,7 @@ final class KeptChats implements AutoCloseable {
         /// A file that cannot be read counts as changed. Connecting then reports it.
         private static String digestOf(Path file) {
             try {
-                return Fingerprint.sha256(Files.readString(file, StandardCharsets.ISO_8859_1));
+                return Sha256.of(Files.readString(file, StandardCharsets.ISO_8859_1));
             } catch (IOException _) {
                 return "";
             }

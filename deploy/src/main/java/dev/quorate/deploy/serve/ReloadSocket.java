@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.StoreSettings;
 import java.io.IOException;
@@ -92,7 +92,7 @@ public final class ReloadSocket {
 
     /// Bots with different files may share a folder.
     private static String socketName(Path config) {
-        var hash = Fingerprint.sha256(config.toAbsolutePath().normalize().toString());
+        var hash = Sha256.of(config.toAbsolutePath().normalize().toString());
         return "reload-" + hash.substring(0, 8) + ".sock";
     }
 

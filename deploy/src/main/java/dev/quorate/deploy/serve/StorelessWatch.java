@@ -21,7 +21,7 @@ import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.recording.KnownMembersStore;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.runner.ClusterPorts;
+import dev.quorate.core.runner.ManagedCluster;
 import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
@@ -171,10 +171,10 @@ final class StorelessWatch implements AutoCloseable {
         Optional.ofNullable(senders.get(place.chat())).ifPresent(sender -> sender.accept(place, notice));
     }
 
-    private ClusterPorts connectReadOnly(ClusterSettings cluster) {
+    private ManagedCluster connectReadOnly(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
         ports.open().forEach(openResources::push);
-        return new ClusterPorts(
+        return ManagedCluster.of(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), () -> false),
                 new LeaderOnlyHosts(ports.hosts(), () -> false),

@@ -43,7 +43,7 @@ public record StoredPast(StoreSettings store, Clock clock) {
                     RevisionFiles.inFolder(store.folder()),
                     IncidentRecord.NONE);
             var lineage = new RevisionTracker(readOnly, new LineageReader(audit), clock).readLineage(cluster);
-            return seen.withExam(seen.exam().withRuns(runs)).withLineage(lineage.withFoundersIn(seen));
+            return seen.withExam(seen.exam().withRuns(runs)).withLineage(lineage.withFoundersIn(seen.hosts()));
         }
     }
 

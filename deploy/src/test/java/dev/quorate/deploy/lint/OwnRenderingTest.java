@@ -96,7 +96,7 @@ final class OwnRenderingTest {
     }
 
     private List<Member> members() throws InterruptedException {
-        return ((ClusterHealth.Clear) observe().health()).members();
+        return ((ClusterHealth.Clear) ClusterHealth.of(observe())).members();
     }
 
     @Test
@@ -240,9 +240,7 @@ final class OwnRenderingTest {
     }
 
     private Folder live() throws InterruptedException {
-        return new Folder(
-                temporary,
-                List.of(new LiveCluster(connected.inventory(), observe().health())));
+        return new Folder(temporary, List.of(new LiveCluster(connected.inventory(), ClusterHealth.of(observe()))));
     }
 
     private void add(String address) {

@@ -2,7 +2,7 @@ package dev.quorate.deploy.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -191,7 +191,7 @@ final class ExportTest {
     /// Returns the event with another person in it and a matching hash.
     private static SealedEvent byAnother(SealedEvent event) {
         var body = event.body().replace("bob", "eve");
-        var head = Fingerprint.sha256(String.join(
+        var head = Sha256.of(String.join(
                 "\n",
                 String.valueOf(event.position()),
                 event.previous(),

@@ -66,6 +66,6 @@ final class ConfigMapSettingsTest {
     }
 
     private static List<Fingerprint.Difference> findDrift(Plan plan, Fingerprint baseline, RecordedCluster cluster) {
-        return StateDrift.findUnexplained(plan, 0, baseline, cluster.observe().fingerprint());
+        return StateDrift.findUnexplained(plan, 0, baseline, Fingerprint.of(cluster.observe()));
     }
 }

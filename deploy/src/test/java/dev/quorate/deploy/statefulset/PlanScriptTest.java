@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.mask.SecretMask;
 import java.io.IOException;
@@ -197,7 +197,7 @@ final class PlanScriptTest {
     private RecordedCluster saveSnapshot(RecordedCluster cluster, String copied) throws IOException {
         Files.writeString(folder.resolve("one.db"), copied);
         cluster.etcd.keep(Snapshot.of(
-                cluster.api.recordedAt().minusSeconds(60), "/my snapshots/one.db", 3, Fingerprint.sha256("100"), 100));
+                cluster.api.recordedAt().minusSeconds(60), "/my snapshots/one.db", 3, Sha256.of("100"), 100));
         return cluster;
     }
 

@@ -86,7 +86,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                             + " is being defragmented, and I defragment only one member at a time.",
                     Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
-        if (seen.health() instanceof ClusterHealth.Clear health && !health.has(Capability.QUOTA)) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && !health.has(Capability.QUOTA)) {
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_VERSION, "etcd 2 has no database file.", "There is nothing to do.");
         }

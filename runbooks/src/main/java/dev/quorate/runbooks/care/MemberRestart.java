@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Refusal;
@@ -88,7 +88,7 @@ public record MemberRestart(PlanContext now, Member member, Launcher place) {
     }
 
     List<Step> startSteps(Check before) {
-        var log = new HostView.WalIdentity(member.id(), now.health().id());
+        var log = new WalIdentity(member.id(), now.health().id());
         return place.startAsUsual(member.peerUrls().getFirst(), log, before);
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -73,7 +74,7 @@ public final class RestartMember extends BuiltInRunbook {
     }
 
     private static Planned planOnHost(PlanContext now, Member member, Launcher place, RefusalFactory refusals) {
-        if (now.seen().holdsOutdatedLog(place.address())) {
+        if (new RestoredData(now.seen()).holdsOutdatedLog(place.address())) {
             return refusals.refuse(
                     RefusalCode.DATA_UNUSABLE,
                     place.address() + " holds data from before a restore. It cannot rejoin the cluster with that data.",

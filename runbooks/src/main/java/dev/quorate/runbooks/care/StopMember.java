@@ -46,7 +46,7 @@ public final class StopMember extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to stop etcd on " + ask.target("X") + ".");
-        var listed = seen.health() instanceof ClusterHealth.Clear health
+        var listed = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? Optional.of(ask.target("X").in(health, new PlanContext(ask, seen, health).hostNames()))
                 : Optional.<Target.Meaning>empty();
         if (listed.orElse(null) instanceof Target.None(var refusal) && refusal.code() == RefusalCode.AMBIGUOUS) {

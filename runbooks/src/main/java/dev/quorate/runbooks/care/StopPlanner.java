@@ -10,11 +10,13 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PlannedStop;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Stray;
@@ -87,7 +89,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private Optional<Refusal> refuseByQuorum() {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
         return findObjection(health)
@@ -106,7 +108,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
 
     /// A member that does not answer me may still vote.
     private Optional<Refusal> refuseUnseenQuorum(boolean mayRun) {
-        var mayVote = switch (seen.health()) {
+        var mayVote = switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear health -> !health.quorum().holds();
             case ClusterHealth.NoQuorum _ -> !Copies.growing(seen).isEmpty();
             case ClusterHealth.Blind _ ->
@@ -122,7 +124,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     private Plan plan(EtcdHost place) {
         var risk = risk();
         var steps = new ArrayList<Step>();
-        if (risk != Risk.DISASTER && seen.health() instanceof ClusterHealth.Clear health) {
+        if (risk != Risk.DISASTER && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             var now = new PlanContext(ask, seen, health);
             healthyVoter()
                     .filter(voter -> now.canMoveLeader() && now.isOrMayBecomeLeader(voter))
@@ -145,7 +147,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                 clusterId(place),
                 StartingVersion.on(place.address(), seen).describe(),
                 seen.at(),
-                seen.fingerprint(),
+                Fingerprint.of(seen),
                 members(),
                 List.of(place.focus()),
                 remarks.build(),
@@ -159,7 +161,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private StartLock.Reason lockReason() {
-        var isMember = !seen.isRetiredByPlan(host)
+        var isMember = !new RetiredHosts(seen).isRetiredByPlan(host)
                 && StrayHosts.in(seen)
                         .filter(stray -> stray.hosts().contains(host))
                         .isEmpty()
@@ -168,7 +170,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private Risk risk() {
-        var needsOverride = switch (seen.health()) {
+        var needsOverride = switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear health -> findObjection(health).isPresent();
             case ClusterHealth.NoQuorum _ -> false;
             case ClusterHealth.Blind _ -> seen.isServingAt(host) && health().isEmpty();
@@ -177,7 +179,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private void describeEffect(Remarks.Builder remarks) {
-        switch (seen.health()) {
+        switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear _ -> {
                 var after = healthyVoter()
                         .map(voter -> members().apply(new Change.Stop(voter.id())))
@@ -241,14 +243,14 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         var rest = seen.withoutEndpointsOn(List.of(host));
         var isOdd = ListDifference.in(seen).flatMap(ListDifference::findOddHost).equals(Optional.of(host));
         return isOdd
-                        && rest.health() instanceof ClusterHealth.Clear health
+                        && ClusterHealth.of(rest) instanceof ClusterHealth.Clear health
                         && health.quorum().holds()
                 ? Optional.of(health)
                 : Optional.empty();
     }
 
     private Optional<ClusterHealth.Clear> health() {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? Optional.of(health)
                 : healthBesideStray().or(this::healthBesideOddList);
     }
@@ -267,7 +269,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     private Optional<Member> healthyVoter() {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? health.healthyVoters().stream()
                         .filter(voter -> voter.isAt(host))
                         .findFirst()

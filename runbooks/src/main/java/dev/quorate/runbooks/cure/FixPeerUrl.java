@@ -2,10 +2,10 @@ package dev.quorate.runbooks.cure;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.Action;
@@ -144,7 +144,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 new HostCheck.HoldsLog(
                         found.host(),
                         now.seen().data(found.host()).orElseThrow().path(),
-                        new HostView.WalIdentity(member.id(), now.health().id())),
+                        new WalIdentity(member.id(), now.health().id())),
                 new Action.UpdatePeerUrl(member.id(), url),
                 new ClusterCheck.PeerUrlIs(member.id(), url),
                 new Undo.By(

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
@@ -70,7 +71,7 @@ record HostRepair(
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
     static Planned planOnTargetHost(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
         var refusals = new RefusalFactory("I did not plan to " + verb + " on " + ask.target("X") + ".");
-        return PlanPipeline.planAndReview(seen, observed -> switch (observed.health()) {
+        return PlanPipeline.planAndReview(seen, observed -> switch (ClusterHealth.of(observed)) {
             case ClusterHealth.Blind _ ->
                 Stray.in(observed)
                         .filter(Stray::lacksItsDisk)
@@ -192,7 +193,7 @@ record HostRepair(
 
     /// Refuses if members that do not answer me are seen to vote. Only a quorum commits entries.
     private Optional<Refusal> refuseHiddenQuorum() {
-        if (seen.health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && !health.quorum().holds()
                 && place.unit().running()) {
             return Optional.of(refusals.refuse(
@@ -215,7 +216,7 @@ record HostRepair(
     }
 
     private boolean isStray() {
-        return seen.health() instanceof ClusterHealth.Blind;
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Blind;
     }
 
     /// Whether its etcd serves clients as a member of this cluster.
@@ -283,7 +284,7 @@ record HostRepair(
 
     /// A member that starts without a quorum answers nobody, so only its process can be seen.
     private Check startedCheck() {
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return new ClusterCheck.Answers(address(), place.unit().name(), peerUrl);
         }
         var after = members.apply(new Change.Start(peerUrl)).quorum();
@@ -313,7 +314,7 @@ record HostRepair(
                 cluster,
                 version,
                 seen.at(),
-                seen.fingerprint(),
+                Fingerprint.of(seen),
                 members,
                 List.of(place.focus()),
                 remarks.build(),

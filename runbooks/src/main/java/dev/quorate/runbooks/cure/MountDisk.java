@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
@@ -71,7 +70,7 @@ public final class MountDisk extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseDisklessMajority(HostRepair host) {
-        return host.seen().health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(host.seen()) instanceof ClusterHealth.Clear health
                 ? Optional.of(BesideDisk.in(host.seen(), health))
                         .filter(BesideDisk::isMajority)
                         .map(found -> host.refusals()
@@ -93,7 +92,7 @@ public final class MountDisk extends BuiltInRunbook {
         var hasKeys = host.seen().presenceOn(at).hasData()
                 || host.seen().answered().stream()
                         .anyMatch(view -> view.endpoint().address().equals(at)
-                                && DataPresence.of(view.status()).hasData());
+                                && view.status().presence().hasData());
         var isOurs = Lineage.logOn(host.place().host())
                 .filter(host.cluster()::equals)
                 .isPresent();

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
@@ -35,7 +35,7 @@ public final class PromoteProxy extends BuiltInRunbook {
         return new JoinPlanner(now, refusals, address).planJoin(Optional.empty(), joining -> {
             var why = JoinPlanner.explainNotAProxy(joining.place());
             if (why.isPresent()) {
-                var add = BotCommand.add(address, now.seen());
+                var add = Spares.commandToAdd(address, now.seen());
                 return refusals.refuse(
                         RefusalCode.WRONG_MEMBER_ROLE,
                         why.get(),

@@ -19,6 +19,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.V2Writes;
@@ -151,7 +152,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     /// `outcome` says what the plan does with that data.
     public static Optional<Remark> warnOfUnconfirmedWrites(PlanContext now, Member member, String outcome) {
         var host = member.address();
-        if (now.health().healthy(member) || now.seen().holdsOutdatedLog(host)) {
+        if (now.health().healthy(member) || new RestoredData(now.seen()).holdsOutdatedLog(host)) {
             return Optional.empty();
         }
         return now.seen()
@@ -167,7 +168,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     }
 
     private static Optional<String> explainUnconfirmedWrites(HostView.DataDirectory data, PlanContext now) {
-        if (data.shared() == Shared.YES || DataPresence.of(data).isEmpty()) {
+        if (data.shared() == Shared.YES || data.presence().isEmpty()) {
             return Optional.empty();
         }
         var stored = data.database();
@@ -190,7 +191,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     /// Returns what the card of any plan must say before it removes a member whose data the others are not proven to
     /// have.
     static List<Remark> warnOfRemovals(ClusterState seen, Plan plan) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         return plan.actions(Action.RemoveMember.class)
@@ -263,7 +264,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
 
     /// Names the hosts with data that the cluster lacks, for the card of a plan that leaves them alone.
     static List<String> remarks(ClusterState seen, Optional<Address> survivor) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         var copies = new Copies(seen, health);

@@ -55,7 +55,7 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                 .sorted()
                 .map(at -> new HostDependents(
                         at,
-                        DependentUnits.findOnHost(at, seen),
+                        seen.dependentUnits(at),
                         findLastStep(plan, at, Effects::stops),
                         findLastStep(plan, at, Effects::runsUnit),
                         seen.unit(at).filter(HostView.UnitFacts::isStartLocked).isPresent()))

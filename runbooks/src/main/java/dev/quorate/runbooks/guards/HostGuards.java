@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -14,11 +13,14 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingPlace;
@@ -103,7 +105,10 @@ public final class HostGuards {
         return seen.answered().stream()
                 .mapToLong(view -> view.status().dbBytes())
                 .max()
-                .orElseGet(() -> seen.snapshot().map(Snapshot::bytes).orElse(0L));
+                .orElseGet(() -> SnapshotCatalog.of(seen)
+                        .latestToRestore()
+                        .map(Snapshot::bytes)
+                        .orElse(0L));
     }
 
     private Optional<Refusal> refuseIfMasked() {
@@ -238,22 +243,24 @@ public final class HostGuards {
     /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
     /// plan may set it aside.
     boolean holdsObsoleteWal() {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
                 && host.data()
                         .filter(data -> data.end().isPresent())
                         .flatMap(HostView.DataDirectory::wal)
                         .filter(log -> log.cluster().equals(health.id())
                                 ? health.member(log.member()).isEmpty()
-                                : seen.holdsOutdatedLog(host.address()))
+                                : new RestoredData(seen).holdsOutdatedLog(host.address()))
                         .isPresent();
     }
 
     /// Checks that an existing log belongs to this member, or was given up by a restore or a removal.
     public Optional<Refusal> checkWalOwner(MemberId member, ClusterId cluster) {
-        var expected = new HostView.WalIdentity(member, cluster);
+        var expected = new WalIdentity(member, cluster);
         return findUsedWal()
-                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !holdsObsoleteWal())
+                .filter(wal -> !wal.equals(expected)
+                        && !new RestoredData(seen).holdsOutdatedLog(host.address())
+                        && !holdsObsoleteWal())
                 .map(wal -> refusals.refuse(
                         RefusalCode.CLUSTER_MISMATCH,
                         describeWalOwner(wal) + ", not of member " + member
@@ -279,10 +286,10 @@ public final class HostGuards {
 
     /// Leaves out a log that never had a leader or a key. A wiped member writes such a log
     /// when it starts from a static list, under whatever ids that list gives it.
-    private Optional<HostView.WalIdentity> findUsedWal() {
+    private Optional<WalIdentity> findUsedWal() {
         return host.data()
                 .filter(data -> data.end().filter(end -> end.term() <= 1).isEmpty()
-                        || !DataPresence.of(data).isEmpty())
+                        || !data.presence().isEmpty())
                 .flatMap(HostView.DataDirectory::wal);
     }
 
@@ -297,7 +304,7 @@ public final class HostGuards {
                                         + " directory away.")));
     }
 
-    private String describeWalOwner(HostView.WalIdentity wal) {
+    private String describeWalOwner(WalIdentity wal) {
         return host.data().orElseThrow().path() + " on " + host.address() + " holds the data of member " + wal.member()
                 + " of cluster " + wal.cluster();
     }
@@ -348,7 +355,7 @@ public final class HostGuards {
     /// During an upgrade a member may join with either version. One is under way if another member runs the new
     /// version, or if every host has it installed.
     private boolean isUpgradingTo(Version installed, Version running) {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && running.generation() == Generation.V3
                 && new VersionStep(running, installed, running).kind() == VersionStep.Kind.NEXT_MINOR
                 && (health.versions().stream().anyMatch(installed::sameMinor)

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -30,7 +31,7 @@ public final class HostWarnings {
         var remarks = new Remarks.Builder();
         DataLossGuards.remarks(seen, survivor).forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
 
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             BesideDisk.in(seen, health).words().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
         seen.hosts().stream()
@@ -41,7 +42,7 @@ public final class HostWarnings {
         var unreachedByReason = new LinkedHashMap<String, List<Address>>();
         for (var host : seen.hosts()) {
             switch (host) {
-                case HostView.Unreached unreached when seen.isGoneForGood(unreached.address()) -> {}
+                case HostView.Unreached unreached when new RetiredHosts(seen).isGoneForGood(unreached.address()) -> {}
                 case HostView.Unreached unreached ->
                     unreachedByReason
                             .computeIfAbsent(unreached.why(), _ -> new ArrayList<>())

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Repairs;
@@ -75,7 +76,7 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
     }
 
     private Optional<ClusterId> clusterId() {
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? Optional.of(health.id())
                 : seen.lineage()
                         .current()
@@ -97,7 +98,7 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
                         .map(Version::toString)
                         .orElse("unknown"),
                 seen.at(),
-                seen.fingerprint(),
+                Fingerprint.of(seen),
                 members,
                 List.of(),
                 Remarks.notes(List.of(
@@ -143,7 +144,7 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
     private Step cleanupStep(String title, Action.OnHost action, Check after) {
         return new Step(
                 title + " on " + action.host(),
-                seen.health() instanceof ClusterHealth.Clear ? Risk.CHANGING : Risk.DISASTER,
+                ClusterHealth.of(seen) instanceof ClusterHealth.Clear ? Risk.CHANGING : Risk.DISASTER,
                 action.host().value(),
                 new Check.Anything(),
                 action,

@@ -18,6 +18,7 @@ import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
@@ -268,7 +269,7 @@ public final class ManualProcedure {
         steps.add("If another host shows a higher revision than " + from + ", ask again with that host instead."
                 + Stream.concat(
                                 seen.before().stream().map(Sighting::revision),
-                                seen.catalog().all().stream().map(Snapshot::revision))
+                                SnapshotCatalog.of(seen).all().stream().map(Snapshot::revision))
                         .max(Long::compare)
                         .map(most -> " The highest revision that I have seen is " + most
                                 + ". If no host has it, first look for newer data in $DATA/member.* and in"
@@ -329,7 +330,7 @@ public final class ManualProcedure {
         var list =
                 seats.stream().map(peer -> peer.name() + "=" + peer.peerUrl()).collect(Collectors.joining(","));
         var fresh = "$DATA/new." + FileTimestamp.suffix(seen);
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             addBotCommand("save snapshot");
             seats.stream()
                     .filter(peer -> health.healthyVoters().stream().noneMatch(voter -> voter.isAt(peer.host())))
@@ -382,7 +383,9 @@ public final class ManualProcedure {
     /// A command line without `--config-file` proves nothing, because a variable can name the file too.
     private Cure showSettings(Address host, String words, SortedMap<String, String> settings) {
         var keys = listLines(host, true, settings);
-        if (Launch.sharedIn(seen).filter(Launch::hasConfigFile).isPresent()) {
+        if (Launch.sharedBy(seen.exam().endpoints().values())
+                .filter(Launch::hasConfigFile)
+                .isPresent()) {
             return new Cure.ByHand(
                     "On " + host + ", " + words + " in the YAML file that etcd's --config-file names:",
                     keys.stream().map(line -> line.name() + ": " + line.value()).toList());

@@ -20,7 +20,7 @@ final class ManualSteps {
     private final List<Function<Launch.Kind, List<Cure>>> steps = new ArrayList<>();
 
     ManualSteps(ClusterState seen) {
-        launch = Launch.sharedIn(seen);
+        launch = Launch.sharedBy(seen.exam().endpoints().values());
         sharesHosts = !seen.sharedHosts().isEmpty();
         tls = seen.endpoints().stream()
                 .anyMatch(view -> view.endpoint().scheme().equals("https"));

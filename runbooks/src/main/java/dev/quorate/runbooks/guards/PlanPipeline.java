@@ -32,7 +32,7 @@ public final class PlanPipeline {
 
     /// Makes the plan if the cluster can be seen clearly and has a quorum, and refuses otherwise.
     public static Planned planWithQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
-        return planAndApply(EnumSet.allOf(RunbookPass.class), seen, observed -> switch (observed.health()) {
+        return planAndApply(EnumSet.allOf(RunbookPass.class), seen, observed -> switch (ClusterHealth.of(observed)) {
             case ClusterHealth.Blind _ -> RefusalFactory.forRequest(ask).refuseUnclearCluster(observed);
             case ClusterHealth.NoQuorum _ ->
                 RefusalFactory.forRequestWithoutQuorum(ask).refuseUnclearCluster(observed);

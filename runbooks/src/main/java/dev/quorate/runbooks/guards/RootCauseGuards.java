@@ -26,7 +26,7 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
     public Optional<Refusal> checkCluster() {
         return BlockingFindings.findClusterBlocker(seen)
                 .map(cause -> cause.cures().isEmpty()
-                                && seen.health() instanceof ClusterHealth.Clear health
+                                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                                 && health.blocksRestarts()
                         ? cause.curedBy(adviseOnBlockedRestart(health).cures())
                         : cause)

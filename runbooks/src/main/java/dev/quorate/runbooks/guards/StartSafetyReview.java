@@ -92,7 +92,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
         if (plan.step(number).undo() instanceof Undo.NotNeeded) {
             steps.set(number - 1, plan.step(number).finishingUpgrade(last.to()));
         }
-        if (seen.health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && plan.risk() != Risk.DISASTER
                 && plan.actions(Action.SaveSnapshot.class).findAny().isEmpty()) {
             steps.addFirst(new PlanContext(plan.ask(), seen, health).snapshotStep());

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.HostSettings;
@@ -96,13 +97,14 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
     /// if the start would give no quorum.
     private Optional<ClusterHealth.Clear> findHealth() {
         var rest = unstarted().rest();
-        if (rest.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(rest) instanceof ClusterHealth.Clear health) {
             return Optional.of(health);
         }
-        if (rest.health() instanceof ClusterHealth.Blind || rest.answered().isEmpty()) {
+        if (ClusterHealth.of(rest) instanceof ClusterHealth.Blind
+                || rest.answered().isEmpty()) {
             return Optional.empty();
         }
-        var listed = rest.lastMemberList();
+        var listed = TrustedMemberList.of(rest).members();
         var states = new TreeMap<MemberId, ClusterHealth.Health>();
         for (var one : listed) {
             states.put(
@@ -129,7 +131,7 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
     }
 
     private boolean hasQuorum() {
-        return unstarted().rest().health() instanceof ClusterHealth.Clear;
+        return ClusterHealth.of(unstarted().rest()) instanceof ClusterHealth.Clear;
     }
 
     private Optional<Refusal> checkCluster(PlanContext now, RefusalFactory refusals) {
@@ -183,7 +185,7 @@ public record UnstartedMemberPlanner(Ask ask, JoinAdvice advice) {
 
     private Plan plan(PlanContext now, JoinSteps joining) {
         var steps = new ArrayList<Step>();
-        if (unstarted().seen().health() instanceof ClusterHealth.Clear) {
+        if (ClusterHealth.of(unstarted().seen()) instanceof ClusterHealth.Clear) {
             steps.add(now.snapshotStep());
         }
         steps.addAll(joining.joinAsAdded(unstarted()));

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.guards;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -32,7 +33,7 @@ public final class VersionHazards {
     private VersionHazards() {}
 
     static Planned applyTo(ClusterState seen, Plan plan) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return plan;
         }
         var now = new PlanContext(plan.ask(), seen, health);
@@ -65,8 +66,7 @@ public final class VersionHazards {
         var isLast = !leaving.isEmpty()
                 && health.members().stream().allMatch(member -> health.healthy(member) || leaving.contains(member));
         var line = VersionStep.line(now.version());
-        return now.seen()
-                .clusterVersion()
+        return ClusterVersion.of(now.seen())
                 .filter(agreed -> isLast && agreed.minor() < now.version().minor())
                 .map(VersionStep::line)
                 .map(old -> Remark.of(

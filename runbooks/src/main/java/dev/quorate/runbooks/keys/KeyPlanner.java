@@ -36,7 +36,7 @@ final class KeyPlanner {
 
     static Planned plan(Ask ask, Phrase phrase, ClusterState seen) {
         var refusals = RefusalFactory.forRequest(ask);
-        if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_VERSION,
                     "etcd 2 keeps no history of its keys, and I cannot read its backups.",

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -75,7 +76,7 @@ public final class MoveMember extends BuiltInRunbook {
                     RefusalCode.WRONG_MEMBER_ROLE,
                     old.where() + " is a learner, and I only move voters.",
                     Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
-                            .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())));
+                            .thenCommand("Then add the new host.", Spares.commandToAdd(address, now.seen())));
         }
         if (!now.health().healthy(old)) {
             var why = now.health().health().get(old.id()) instanceof ClusterHealth.Down down ? down.why() : "unknown";
@@ -91,7 +92,7 @@ public final class MoveMember extends BuiltInRunbook {
             return refusals.refuse(
                     RefusalCode.QUORUM_AT_RISK,
                     old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
-                    Remedy.ofCommand("Add the new host.", BotCommand.add(address, now.seen()))
+                    Remedy.ofCommand("Add the new host.", Spares.commandToAdd(address, now.seen()))
                             .thenCommand(
                                     "When that is done, remove the old member.", BotCommand.remove(old.address())));
         }

@@ -39,7 +39,7 @@ public final class HostFileRenderer {
 
     /// `pinned` is the id that the cluster must have, if one was given.
     public static Result render(ClusterState seen, Optional<ClusterId> pinned, NewHost host) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear
             when pinned.filter(id -> !id.equals(clear.id())).isPresent() ->
                 refuse(

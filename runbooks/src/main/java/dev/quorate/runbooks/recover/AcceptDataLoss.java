@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HistoryBreak;
@@ -68,7 +67,7 @@ public final class AcceptDataLoss extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to accept a loss of data in " + ask.cluster() + ".");
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return refusals.refuseUnclearCluster(seen);
         }
         var open = seen.lineage().continuity().openBreak();
@@ -178,7 +177,8 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                         "The snapshot " + snapshot.fileName() + " (revision " + snapshot.revision()
                                 + ") has data that the cluster lacks. I will no longer advise restoring it."));
         Survey.of(seen).listRestoresOfLostData().stream()
-                .filter(reach -> reach.usesLog() && reach.toCopy(seen.lineage()).timeline() == Copy.Timeline.LOST)
+                .filter(reach ->
+                        reach.usesLog() && reach.toCopy(seen.lineage()).timeline() == HistoryBreak.Timeline.LOST)
                 .findFirst()
                 .ifPresent(reach -> remarks.add(
                         Remark.Kind.DATA_RISK,

@@ -6,9 +6,9 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Location;
@@ -82,7 +82,7 @@ record BackupRecovery(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refu
                 .plan();
     }
 
-    private Optional<HostView.WalIdentity> findLog(AsideCopy backup, Copy copy) {
+    private Optional<WalIdentity> findLog(AsideCopy backup, Copy copy) {
         var id = copy.cluster().orElseGet(cluster::expectedClusterId);
         var url = new PeerUrlFinder(place.address(), seen()).find();
         return backup.database().stream()
@@ -91,7 +91,7 @@ record BackupRecovery(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refu
                         .filter(own -> own.address().equals(place.address()) || url.equals(Optional.of(own)))
                         .isPresent())
                 .filter(_ -> !id.equals(new ClusterId(0)))
-                .map(member -> new HostView.WalIdentity(member.id(), id))
+                .map(member -> new WalIdentity(member.id(), id))
                 .findFirst();
     }
 
@@ -125,7 +125,7 @@ record BackupRecovery(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refu
 
     static Remark describe(SurvivingMember chosen, ClusterState seen) {
         var backup = chosen.backup().orElseThrow();
-        var serving = seen.health() instanceof ClusterHealth.Clear
+        var serving = ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? " I stop the running cluster. What clients have written to it will not be in the recovered cluster."
                 : "";
         return Remark.aboutHost(

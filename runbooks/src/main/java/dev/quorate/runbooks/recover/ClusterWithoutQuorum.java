@@ -10,14 +10,19 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate;
@@ -138,7 +143,7 @@ public final class ClusterWithoutQuorum {
                 .map(one -> one.address() + " has data from before a restore: " + one.describeDataExtent()
                         + ". That data is neither used nor deleted.");
         var restored = seen.addresses().stream()
-                .filter(seen::holdsForeignRestore)
+                .filter(new RestoredData(seen)::holdsForeignRestore)
                 .map(host -> host + " has a snapshot of revision "
                         + seen.database(host).orElseThrow().revision()
                         + " that was restored by hand. That data is neither used nor deleted.");
@@ -257,7 +262,7 @@ public final class ClusterWithoutQuorum {
         return seen.hosts().stream()
                 .flatMap(host ->
                         host instanceof HostView.Unreached gone ? Stream.of(gone) : asUnreachedPod(host).stream())
-                .filter(gone -> !seen.isGoneForGood(gone.address()))
+                .filter(gone -> !new RetiredHosts(seen).isGoneForGood(gone.address()))
                 .toList();
     }
 
@@ -288,7 +293,7 @@ public final class ClusterWithoutQuorum {
     }
 
     private static boolean holdsWalOf(HostView.Facts facts, Target target) {
-        var owner = facts.data().flatMap(HostView.DataDirectory::wal).map(HostView.WalIdentity::member);
+        var owner = facts.data().flatMap(HostView.DataDirectory::wal).map(WalIdentity::member);
         return owner.isPresent() && owner.equals(MemberId.parse(target.word()));
     }
 
@@ -313,7 +318,7 @@ public final class ClusterWithoutQuorum {
                 .flatMap(one -> one.copy().stream())
                 .map(Copy::timeline)
                 .findFirst();
-        var kept = Copy.atRevision(id, most, seen.lineage()).in(side.orElse(Copy.Timeline.UNKNOWN));
+        var kept = Copy.atRevision(id, most, seen.lineage()).in(side.orElse(HistoryBreak.Timeline.UNKNOWN));
         var remarks = new Remarks.Builder();
         remarks.addAll(new NewerCopyWarnings(seen, kept).list(_ -> true, seen.before()));
         if (keptMembers.stream()
@@ -335,9 +340,11 @@ public final class ClusterWithoutQuorum {
 
     /// Returns the voters of the last member list that is known, or none. Several clusters have no common list.
     List<Member> voters() {
-        return hasSplitBrain() && !(seen.health() instanceof ClusterHealth.Clear)
+        return hasSplitBrain() && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)
                 ? List.of()
-                : seen.lastMemberList().stream().filter(Member::voter).toList();
+                : TrustedMemberList.of(seen).members().stream()
+                        .filter(Member::voter)
+                        .toList();
     }
 
     /// The URL that a rebuild writes into the member list. Call it only after `refuseUnknownPeerUrl`.
@@ -405,12 +412,12 @@ public final class ClusterWithoutQuorum {
                 .findFirst()
                 .map(one -> seatKey(one.address()))
                 .orElseGet(() -> member.peerUrls().getFirst());
-        var healthy = seen.health() instanceof ClusterHealth.Clear health && health.healthy(member);
+        var healthy = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && health.healthy(member);
         return new Arithmetic.Seat(member.id(), url, url.host(), true, healthy);
     }
 
     private Arithmetic.Seat seatOf(Address address) {
-        var id = seen.wal(address).map(HostView.WalIdentity::member);
+        var id = seen.wal(address).map(WalIdentity::member);
 
         var serves = seen.answered().stream()
                 .anyMatch(view -> seen.nameOf(view).equals(address) && view.reading() instanceof EndpointView.Current);

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Action;
@@ -170,7 +171,7 @@ record DatabaseRestorePlanner(
         var growth = " " + chosenHost() + " is the only member."
                 + (others.isEmpty()
                         ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
-                        : " To bring the others back, ask " + BotCommand.add(others, cluster.seen()) + ".");
+                        : " To bring the others back, ask " + Spares.commandToAdd(others, cluster.seen()) + ".");
         var example = cluster.seen().lineage().clients().kubernetes() ? "" : ", such as kube-apiserver";
         remarks.add(
                 Remark.Kind.AFTERWARDS,

@@ -297,7 +297,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     /// it tells those without data that their ids are taken. If it were stopped first, they could form a majority.
     /// A crash loop counts, because it answers between its exits.
     private boolean blocksStaleQuorum() {
-        return cluster.seen().health() instanceof ClusterHealth.NoQuorum
+        return ClusterHealth.of(cluster.seen()) instanceof ClusterHealth.NoQuorum
                 && !chosen.supervisor().stopped()
                 && otherHosts().stream().anyMatch(place -> !place.supervisor().stopped());
     }

@@ -54,7 +54,7 @@ record ForceNewClusterRemarks(ForceNewClusterPlanner planner, ClusterWithoutQuor
         } else {
             remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
         }
-        if (!(cluster.seen().health() instanceof ClusterHealth.Clear) && !cluster.hasSplitBrain()) {
+        if (!(ClusterHealth.of(cluster.seen()) instanceof ClusterHealth.Clear) && !cluster.hasSplitBrain()) {
             warnOfOtherHistories().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
         planner.volumes().warnOfEmptyCluster().ifPresent(remarks::add);

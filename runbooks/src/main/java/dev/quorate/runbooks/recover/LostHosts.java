@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
@@ -56,8 +57,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
         var asked = Survey.chooseRestore(cluster.seen())
                 .map(RestoreChoice::best)
                 .filter(best -> word.equalsIgnoreCase("latest")
-                        || cluster.seen()
-                                .catalog()
+                        || SnapshotCatalog.of(cluster.seen())
                                 .findByName(word)
                                 .filter(file -> file.isReplayed() && file.revision() == best.revision())
                                 .isPresent())

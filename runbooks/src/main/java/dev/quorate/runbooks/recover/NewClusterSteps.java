@@ -2,14 +2,15 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -174,8 +175,7 @@ record NewClusterSteps(
                         + ". You do not need to change `cluster-id` in my configuration.");
         var release = version().release();
         if (release.isPresent()
-                && cluster.seen()
-                        .clusterVersion()
+                && ClusterVersion.of(cluster.seen())
                         .filter(release.get()::sameMinor)
                         .isEmpty()) {
             remarks.add("The cluster will run etcd " + VersionStep.line(release.get())
@@ -221,7 +221,7 @@ record NewClusterSteps(
                 VerifySteps.waitUntil(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
     }
 
-    private Step restoreStep(Launcher place, HostView.WalIdentity log) {
+    private Step restoreStep(Launcher place, WalIdentity log) {
         var at = place.address();
         return new Step(
                 "Restore the " + source.kind() + " on " + at,
@@ -349,10 +349,10 @@ record NewClusterSteps(
                 60);
     }
 
-    private HostView.WalIdentity walIdentity(Launcher place, Genesis genesis) {
+    private WalIdentity walIdentity(Launcher place, Genesis genesis) {
         MemberId member =
                 Optional.ofNullable(genesis.memberIds().get(memberName(place))).orElseThrow();
-        return new HostView.WalIdentity(member, genesis.clusterId());
+        return new WalIdentity(member, genesis.clusterId());
     }
 
     private List<Genesis.Founder> founders() {

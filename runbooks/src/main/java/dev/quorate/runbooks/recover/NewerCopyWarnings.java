@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
@@ -41,7 +42,7 @@ record NewerCopyWarnings(ClusterState seen, Copy kept) {
                 .openBreak()
                 .filter(open -> !open.currentWrites().isEmpty())
                 .isPresent();
-        if (kept.timeline() == Copy.Timeline.LOST && hasLaterWrites) {
+        if (kept.timeline() == HistoryBreak.Timeline.LOST && hasLaterWrites) {
             remarks.add(
                     Remark.Kind.DATA_RISK,
                     "Clients have written to the cluster since it lost its data. Those writes will not be in the"
@@ -80,7 +81,8 @@ record NewerCopyWarnings(ClusterState seen, Copy kept) {
     /// A copy that cannot be placed may well lack the lost writes, and this plan would end the report of that loss.
     private Optional<String> describe(Sighting then) {
         var had = Copy.of(then, seen.lineage());
-        if (!had.isAheadOf(kept) && (had.timeline() != Copy.Timeline.LOST || kept.timeline() == Copy.Timeline.LOST)) {
+        if (!had.isAheadOf(kept)
+                && (had.timeline() != HistoryBreak.Timeline.LOST || kept.timeline() == HistoryBreak.Timeline.LOST)) {
             return Optional.empty();
         }
         var backups = new KeptCopies(seen).setAside();
@@ -94,7 +96,9 @@ record NewerCopyWarnings(ClusterState seen, Copy kept) {
 
     /// A restore may have let revisions go back, so a later copy can have the lower one.
     private String describeRevision(Copy ahead) {
-        var whose = ahead.timeline() == Copy.Timeline.LOST ? " of the data that was lost" : " of the restored cluster";
+        var whose = ahead.timeline() == HistoryBreak.Timeline.LOST
+                ? " of the data that was lost"
+                : " of the restored cluster";
         return (ahead.hasOnlyV2Keys() ? "v2 keys" : "revision " + ahead.extent().revision())
                 + (ahead.extent().revision() > kept.extent().atMost() ? "" : whose);
     }

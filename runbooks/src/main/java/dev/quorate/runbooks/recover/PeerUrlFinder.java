@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
@@ -75,7 +76,7 @@ record PeerUrlFinder(Address host, ClusterState seen) {
 
     /// A stored entry without a peer URL has the client URL in its place.
     private Stream<Url> listedUrls() {
-        return seen.lastMemberList().stream()
+        return TrustedMemberList.of(seen).members().stream()
                 .filter(member -> member.isAt(host) && !member.peerUrls().equals(member.clientUrls()))
                 .map(Member::peerUrls)
                 .flatMap(List::stream)

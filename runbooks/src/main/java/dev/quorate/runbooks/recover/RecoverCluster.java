@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
@@ -63,8 +64,10 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static ClusterState admitNamedHost(Ask ask, ClusterState seen) {
         var lineage = seen.lineage();
         return seen.addresses().stream()
-                .filter(host -> host.value().equals(ask.target("X").word()) && seen.isRetiredByPlan(host))
-                .filter(_ -> seen.health() instanceof ClusterHealth.NoQuorum && !BackupRecovery.isAskedFor(ask))
+                .filter(host ->
+                        host.value().equals(ask.target("X").word()) && new RetiredHosts(seen).isRetiredByPlan(host))
+                .filter(_ ->
+                        ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum && !BackupRecovery.isAskedFor(ask))
                 .filter(_ -> new ClusterWithoutQuorum(seen).survivors().isEmpty())
                 .findFirst()
                 .map(host -> seen.withLineage(lineage.withTrail(lineage.trail().withoutRetirementOf(host))))
@@ -75,10 +78,10 @@ public final class RecoverCluster extends BuiltInRunbook {
         var refusals = new RefusalFactory("I did not plan to recover " + ask.cluster() + ".");
         var cluster = new ClusterWithoutQuorum(seen, BackupRecovery.isAskedFor(ask));
         var hasBackups = BackupRecovery.isAskedFor(ask) && !seen.aside().isEmpty();
-        if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.hasSplitBrain() || hasBackups) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum || cluster.hasSplitBrain() || hasBackups) {
             return cluster.planCleanup(ask).orElseGet(() -> planFor(ask, cluster, refusals));
         }
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? new LeftoverCleanupPlanner(ask, seen)
                         .plan(cluster.findHosts(ask.target("X")), Arithmetic.of(health))
                         .or(() -> StaleMajority.find(ask, cluster)

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -25,12 +25,7 @@ import java.util.function.Function;
 /// - `log`: the ids of that member
 /// - `replay`: what it sends to a new member
 record RejoinPlanner(
-        Ask ask,
-        ClusterWithoutQuorum cluster,
-        Launcher first,
-        HostView.WalIdentity log,
-        Version version,
-        RaftLogReplay replay) {
+        Ask ask, ClusterWithoutQuorum cluster, Launcher first, WalIdentity log, Version version, RaftLogReplay replay) {
 
     /// Computes the settings of each host in turn; any of them may end in a refusal.
     Planned plan(RefusalFactory refusals, List<Launcher> places, Function<List<JoinSteps>, Plan> whole) {

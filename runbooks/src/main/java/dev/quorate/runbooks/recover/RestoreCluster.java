@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.loss.OwnBackup;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
@@ -46,7 +47,7 @@ public final class RestoreCluster extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to restore " + ask.cluster() + ".");
-        return seen.health() instanceof ClusterHealth.Blind
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Blind
                 ? refusals.refuseUnclearCluster(seen)
                 : PlanPipeline.planAndReview(seen, observed -> {
                     var cluster = new ClusterWithoutQuorum(observed);
@@ -74,7 +75,7 @@ public final class RestoreCluster extends BuiltInRunbook {
     private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         var seen = cluster.seen();
         var word = ask.word("SNAPSHOT");
-        var standIn = seen.catalog().findByName(word).isPresent()
+        var standIn = SnapshotCatalog.of(seen).findByName(word).isPresent()
                 ? Optional.<RestoredMoment>empty()
                 : RestoredMoment.ofWord(word, seen);
         var snapshot = standIn.map(RestoredMoment::file).or(() -> Survey.findFile(seen, word));
@@ -132,7 +133,7 @@ public final class RestoreCluster extends BuiltInRunbook {
     }
 
     private static Planned refuseUnknownSnapshot(ClusterState seen, String word, RefusalFactory refusals) {
-        var known = seen.catalog()
+        var known = SnapshotCatalog.of(seen)
                 .undamaged()
                 .limit(5)
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")

@@ -98,7 +98,7 @@ record RestoredMoment(ClusterState seen, Snapshot file, RestorePoint point, Opti
 
     private String describeLaterChanges() {
         var sentences = new StringJoiner(" ");
-        var serving = seen.health() instanceof ClusterHealth.Clear health
+        var serving = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? Optional.of(health)
                 : Optional.<ClusterHealth.Clear>empty();
         var ownHistory = serving.filter(this::continuesHistory);

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Remark;
@@ -87,7 +88,7 @@ record RevisionBump(ClusterWithoutQuorum cluster, List<Launcher> founders, NewCl
                         Stream.of(source.revision(), seen.lineage().reached()),
                         ServingClusterRestore.of(cluster).stream()
                                 .map(now -> now.health().revision()),
-                        seen.catalog().all().stream().map(Snapshot::revision),
+                        SnapshotCatalog.of(seen).all().stream().map(Snapshot::revision),
                         seen.schedule().changeLog().spans().stream()
                                 .map(span -> span.last().revision()),
                         seen.schedule().changeLog().interruptions().stream()

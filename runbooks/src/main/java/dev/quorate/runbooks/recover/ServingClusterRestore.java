@@ -34,7 +34,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
             + " `revert keys` command that undoes it without an outage.";
 
     static Optional<ServingClusterRestore> of(ClusterWithoutQuorum cluster) {
-        return cluster.seen().health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(cluster.seen()) instanceof ClusterHealth.Clear health
                 ? Optional.of(new ServingClusterRestore(cluster, health))
                 : Optional.empty();
     }

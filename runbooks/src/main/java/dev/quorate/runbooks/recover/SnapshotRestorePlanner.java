@@ -222,7 +222,7 @@ record SnapshotRestorePlanner(
     /// Whether the serving cluster is known to have all of this member's data, so that the card's figures include it.
     private boolean quorumHasDataOf(SurvivingMember one) {
         var seen = cluster.seen();
-        return seen.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && (health.member(one.log().member()).filter(health::healthy).isPresent()
                         || new Copies(seen, health).standing(one.address()) instanceof Copies.Covered);
     }

@@ -54,7 +54,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
         if (snapshot.provenance().maker() == Provenance.Maker.FETCH) {
             doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the off-site copy") + ".");
         }
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         warnOfSnapshotData(catalog).forEach(words -> doubts.add(Remark.Kind.DATA_RISK, words));
         doubts.addAll(compareWithOthers(catalog));
         var loss = KeyLoss.in(seen);
@@ -83,7 +83,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
         var isRepeated = lineage.continuity().openBreak().isEmpty()
                 && lineage.snapshots().restored().equals(Optional.of(snapshot.fileName()))
                 && lineage.reached() <= lineage.snapshots().restoredRevision()
-                && seen.catalog()
+                && SnapshotCatalog.of(seen)
                         .undamaged()
                         .allMatch(one -> one.revision() <= lineage.snapshots().restoredRevision());
         return !isRepeated
@@ -93,7 +93,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
 
     /// A file that cannot be placed, such as another tool's, must be older than the loss or go beyond the present data.
     private boolean bringsBack(HistoryBreak open) {
-        var present = seen.health() instanceof ClusterHealth.Clear health
+        var present = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? health.revision()
                 : open.found().revision();
         return switch (restoredData().timeline()) {
@@ -244,7 +244,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
 
     /// Whether this copy lacks the snapshot's keys: it is from after their deletion, and they have not come back.
     boolean isFromAfterKeyLoss(Copy copy) {
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         return snapshot.provenance()
                 .keysLost()
                 .filter(lost -> lost.revision() <= copy.extent().revision()
@@ -266,8 +266,9 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredM
     /// a flaw, and the last observation of a cluster that still has all of it. What the change log has is told
     /// already.
     private Remarks warnOfAlternatives(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
-        var before =
-                seen.health() instanceof ClusterHealth.Clear health ? new Copies(seen, health).lost() : seen.before();
+        var before = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
+                ? new Copies(seen, health).lost()
+                : seen.before();
         var sighting = before.filter(then -> !isFromAfterKeyLoss(Copy.of(then, seen.lineage()))
                 && findSpan()
                         .filter(span -> span.cluster().equals(then.cluster())

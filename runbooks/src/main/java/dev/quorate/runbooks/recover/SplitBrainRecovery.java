@@ -3,10 +3,10 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -76,7 +76,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         return one.answers().stream()
                 .filter(view -> findSurvivor(seen().nameOf(view))
                         .filter(found -> found.log()
-                                .equals(new HostView.WalIdentity(
+                                .equals(new WalIdentity(
                                         view.status().memberId(), view.status().clusterId())))
                         .isEmpty())
                 .findFirst()

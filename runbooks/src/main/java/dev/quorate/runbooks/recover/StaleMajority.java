@@ -16,7 +16,7 @@ record StaleMajority(SurvivingMember chosen, Copies copies) {
     /// Returns empty if the cluster has all of the named member's data, or if that is unknown and the run cannot find
     /// it out.
     static Optional<StaleMajority> find(Ask ask, ClusterWithoutQuorum cluster) {
-        if (!(cluster.seen().health() instanceof ClusterHealth.Clear health) || cluster.hasSplitBrain()) {
+        if (!(ClusterHealth.of(cluster.seen()) instanceof ClusterHealth.Clear health) || cluster.hasSplitBrain()) {
             return Optional.empty();
         }
         var named = cluster.findHosts(ask.target("X"));

@@ -19,6 +19,7 @@ import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
@@ -32,7 +33,7 @@ import java.util.function.BiPredicate;
 ///
 /// - `copy`: read from its files, or reported by a member that answers
 /// - `backup`: the directory that has this data, if a plan must first move it into place
-record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> copy, Optional<AsideCopy> backup) {
+record SurvivingMember(Launcher place, WalIdentity log, Optional<Copy> copy, Optional<AsideCopy> backup) {
     /// As many as the filler writes that the bot sends at once.
     private static final int MAX_SKIPPED_WRITES = 32;
 
@@ -42,9 +43,7 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
         var mayHaveData =
                 place instanceof PodLauncher(var pod) && place.host().data().isEmpty() && !pod.isReportedEmpty();
         return place.identity()
-                .or(() -> mayHaveData
-                        ? Optional.of(new HostView.WalIdentity(MemberId.NOBODY, expected))
-                        : Optional.empty())
+                .or(() -> mayHaveData ? Optional.of(new WalIdentity(MemberId.NOBODY, expected)) : Optional.empty())
                 .map(log -> new SurvivingMember(place, log, Copy.on(place.address(), seen), Optional.empty()))
                 .filter(one -> one.walEnd().filter(end -> end.index() == 0).isEmpty());
     }
@@ -122,14 +121,14 @@ record SurvivingMember(Launcher place, HostView.WalIdentity log, Optional<Copy> 
                 || seen.answeringAs(log.member())
                         .filter(view -> view.status().learner())
                         .isPresent()
-                || (seen.health() instanceof ClusterHealth.Clear health
+                || (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                         && health.member(log.member()).filter(Member::learner).isPresent());
     }
 
     /// Whether a member list that is not behind its data lacks it. Its id never starts again. The list of a quorum is
     /// of another history here, and so is that of another side of a split. Then its own counts.
     boolean wasRemoved(ClusterState seen) {
-        return (seen.health() instanceof ClusterHealth.Clear
+        return (ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                         || SplitBrain.detect(seen).isPresent())
                 ? database()
                         .map(DatabaseEnd::members)

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataPresence;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
@@ -52,7 +53,7 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
     /// The pods of whose data the card can say nothing. A log that calls a volume empty may be old, so that counts too.
     List<Address> unknownPods() {
         return pods().filter(pod -> isUncompared(pod, seen())
-                        && (pod.identity().isEmpty() || seen().health() instanceof ClusterHealth.Clear))
+                        && (pod.identity().isEmpty() || ClusterHealth.of(seen()) instanceof ClusterHealth.Clear))
                 .map(Launcher::address)
                 .toList();
     }
@@ -62,7 +63,7 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
         var isAnnounced = chosen.isLearner(seen())
                 || chosen.isEmpty()
                 || chosen.copy()
-                        .filter(copy -> copy.timeline() == Copy.Timeline.CURRENT)
+                        .filter(copy -> copy.timeline() == HistoryBreak.Timeline.CURRENT)
                         .isPresent();
         if (chosen.place().host().data().isPresent() || isAnnounced) {
             return List.of();
@@ -79,7 +80,7 @@ record VolumeSteps(Ask ask, ClusterWithoutQuorum cluster) {
                         Survey.chooseRestore(seen()).stream()
                                 .map(choice -> choice.best().toCopy(lineage)))
                 .filter(copy -> copy.cluster().equals(Optional.of(chosen.log().cluster())))
-                .filter(copy -> copy.timeline() != Copy.Timeline.CURRENT);
+                .filter(copy -> copy.timeline() != HistoryBreak.Timeline.CURRENT);
         return chosen.copy()
                 .map(Stream::of)
                 .orElse(known)

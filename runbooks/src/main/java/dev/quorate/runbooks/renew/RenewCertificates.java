@@ -51,7 +51,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState observed) {
         var refusals = new RefusalFactory("I did not plan to renew the certificates of " + ask.cluster() + ".");
-        return PlanPipeline.planAndReview(observed, seen -> switch (seen.health()) {
+        return PlanPipeline.planAndReview(observed, seen -> switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Blind _ -> refusals.refuseUnclearCluster(seen);
             case ClusterHealth.Clear health ->
                 plan(ask, seen, refusals, Optional.of(health.id()), Arithmetic.of(health));

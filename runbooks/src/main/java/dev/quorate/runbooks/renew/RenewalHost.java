@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CertificateCheck;
@@ -50,7 +51,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     }
 
     static Optional<RenewalHost> of(HostView view, Arithmetic members, ClusterState seen) {
-        var logged = view.wal().map(HostView.WalIdentity::member);
+        var logged = view.wal().map(WalIdentity::member);
         var seat = members.seats().stream()
                 .filter(one -> one.address().equals(view.address()))
                 .findFirst()

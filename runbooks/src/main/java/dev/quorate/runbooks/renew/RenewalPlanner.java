@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
@@ -73,7 +74,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                 cluster,
                 describeVersion(),
                 seen.at(),
-                seen.fingerprint(),
+                Fingerprint.of(seen),
                 members,
                 hosts.stream().flatMap(host -> host.focus().stream()).toList(),
                 remarks.build(end.quorum()),
@@ -131,7 +132,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     /// Whether neither the bot nor any host can ask etcd.
     boolean isHealthUnknown() {
         return hasBotCertExpired()
-                && !(seen.health() instanceof ClusterHealth.Clear)
+                && !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)
                 && hosts.stream()
                         .allMatch(host -> host.found().connections().healthy().isEmpty());
     }

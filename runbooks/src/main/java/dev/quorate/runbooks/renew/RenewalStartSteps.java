@@ -52,7 +52,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
     }
 
     private Optional<String> findRestartObstacle(RenewalHost host) {
-        if (!(seen().health() instanceof ClusterHealth.Clear health)
+        if (!(ClusterHealth.of(seen()) instanceof ClusterHealth.Clear health)
                 || renewal.hasBotCertExpired()
                 || !host.seat().healthy()) {
             return Optional.of("I could not verify the restart, because etcd rejects my connections.");
@@ -77,7 +77,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
         if (!host.hasExpired()) {
             return Optional.of("It is down, and not because of its certificates.");
         }
-        return seen().health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen()) instanceof ClusterHealth.Clear health
                         && !health.quorum().holds()
                 ? Optional.of("The quorum may depend on it.")
                 : Optional.empty();
@@ -101,7 +101,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
         if (!host.needsRestart()) {
             return List.of(startStep(host));
         }
-        if (host.isHealthy() && seen().health() instanceof ClusterHealth.Clear health) {
+        if (host.isHealthy() && ClusterHealth.of(seen()) instanceof ClusterHealth.Clear health) {
             var now = new PlanContext(renewal.ask(), seen(), health);
             var member = health.member(host.seat().id()).orElseThrow();
             var steps = new ArrayList<Step>();
@@ -125,7 +125,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
     }
 
     private boolean isLeader(RenewalHost host) {
-        return seen().health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(seen()) instanceof ClusterHealth.Clear health
                 && health.leader().equals(host.seat().id());
     }
 

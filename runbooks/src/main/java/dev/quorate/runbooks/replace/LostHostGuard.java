@@ -37,7 +37,7 @@ final class LostHostGuard {
                 Optional.of(refusals.refuse(
                         RefusalCode.HOST_NOT_READY,
                         "No unit on " + at + " runs etcd: " + why + ".",
-                        StaticPod.isOnAnyHost(now.seen())
+                        StaticPod.isOnAnyHost(now.seen().hosts())
                                 ? Remedy.byHand("If the manifest was only moved, put it back.")
                                         .orCommand("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
                                         .thenByHand("Then run `kubeadm join --control-plane` there.")

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
@@ -66,7 +67,7 @@ final class ReplacementRemarks {
     /// Says whether a manual start would be enough. An old copy of the data that was put back lacks entries that the
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
     private static Optional<Remark> adviseOnManualStart(Copies copies, EtcdHost place, HostView.DataDirectory data) {
-        if (copies.seen().holdsOutdatedLog(place.address())) {
+        if (new RestoredData(copies.seen()).holdsOutdatedLog(place.address())) {
             return Optional.of(Remark.note("The data on " + place.address()
                     + data.database()
                             .map(stored -> " (revision " + stored.revision() + ")")

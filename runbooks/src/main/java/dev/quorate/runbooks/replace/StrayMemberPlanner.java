@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.plan.Ask;
@@ -99,7 +100,7 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
                 plan.clusterId(),
                 plan.versions(),
                 plan.observedAt(),
-                seen.fingerprint(),
+                Fingerprint.of(seen),
                 plan.start(),
                 plan.focus(),
                 plan.remarks(),

@@ -289,7 +289,7 @@ public final class RemoveMember extends BuiltInRunbook {
         if (member.voter()) {
             now.forecast(steps).warning().ifPresent(remarks::add);
         }
-        if (!member.started() && !Lineage.isFounder(member.id(), now.seen())) {
+        if (!member.started() && !Lineage.isFounder(member.id(), now.seen().hosts())) {
             remarks.add(member.where() + " was added and has never started.");
         }
         remarks.addAll(HostWarnings.of(now.seen()));

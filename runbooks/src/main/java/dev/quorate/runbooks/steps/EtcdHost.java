@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -83,7 +84,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     }
 
     /// Returns whose write-ahead log the data directory holds, if it holds one.
-    public Optional<HostView.WalIdentity> wal() {
+    public Optional<WalIdentity> wal() {
         return host.wal();
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
@@ -231,7 +231,7 @@ public final class HostSteps {
                 at.value(),
                 new HostCheck.Fenced(at, place.unit().name()),
                 new Action.WriteSettings(at, file.path(), file.owner(), file.content()),
-                new HostCheck.DropInOnDisk(at, file.path(), Fingerprint.sha256(file.content())),
+                new HostCheck.DropInOnDisk(at, file.path(), Sha256.of(file.content())),
                 new Undo.By(
                         "delete the settings file on " + at,
                         List.of(new Action.RemoveSettings(at, file.path())),
@@ -248,7 +248,7 @@ public final class HostSteps {
                 at.value(),
                 new HostCheck.Fenced(at, unit),
                 new Action.WriteDropIn(at, unit, overrides.path(), overrides.content()),
-                new HostCheck.DropInOnDisk(at, overrides.path(), Fingerprint.sha256(overrides.content())),
+                new HostCheck.DropInOnDisk(at, overrides.path(), Sha256.of(overrides.content())),
                 new Undo.By(
                         "delete the drop-in on " + at,
                         // If the undo of the start was skipped, nothing else makes systemd forget these settings.

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
@@ -60,7 +61,7 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
     List<Step> stopForRestart(Member member, Check before);
 
     /// Starts a stopped member from its own log. `before` is checked first, and the last step is the start.
-    List<Step> startAsUsual(Url peerUrl, HostView.WalIdentity log, Check before);
+    List<Step> startAsUsual(Url peerUrl, WalIdentity log, Check before);
 
     /// Hands the start as a new member to `plan`, or refuses if etcd's settings cannot be overridden safely.
     Planned planJoin(
@@ -101,7 +102,7 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
     Optional<String> restoreTool();
 
     /// Whose data is here, as far as that is known.
-    default Optional<HostView.WalIdentity> identity() {
+    default Optional<WalIdentity> identity() {
         return host().wal();
     }
 
@@ -145,7 +146,7 @@ public sealed interface Launcher permits SystemdLauncher, PodLauncher {
     }
 
     /// The check before a start as usual.
-    default Check holdsLog(HostView.WalIdentity log) {
+    default Check holdsLog(WalIdentity log) {
         return new HostCheck.HoldsLog(address(), focus().dataDirectory(), log);
     }
 }

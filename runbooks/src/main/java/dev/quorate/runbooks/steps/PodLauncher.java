@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -223,7 +224,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     }
 
     @Override
-    public List<Step> startAsUsual(Url peerUrl, HostView.WalIdentity log, Check before) {
+    public List<Step> startAsUsual(Url peerUrl, WalIdentity log, Check before) {
         var start = recreate(peerUrl, holdsLog(log));
         return before instanceof Check.Anything
                 ? List.of(start)
@@ -354,12 +355,12 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
     }
 
     @Override
-    public Optional<HostView.WalIdentity> identity() {
+    public Optional<WalIdentity> identity() {
         var answer = pod.host().seen().answered().stream()
                 .filter(view -> view.endpoint().address().equals(address()))
                 .map(EndpointView.Answered::status)
                 .findFirst();
-        return host().wal().or(() -> answer.map(own -> new HostView.WalIdentity(own.memberId(), own.clusterId())));
+        return host().wal().or(() -> answer.map(own -> new WalIdentity(own.memberId(), own.clusterId())));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.PodAction;
@@ -40,7 +40,7 @@ public record PodRestoreSteps(PodLauncher launcher, Action.RestoreData restore) 
     }
 
     /// The new pod has no helper, so nothing could take this start back.
-    public Step start(HostView.WalIdentity log, Check serves) {
+    public Step start(WalIdentity log, Check serves) {
         var usual = launcher.recreate(restore.peerUrl(), launcher.holdsLog(log));
         var start = launcher.newStep(usual.title(), usual.before(), usual.action(), serves, usual.waitSeconds());
         return PodLauncher.forRebuild(start).sealing("clients may write to the restored cluster at once");

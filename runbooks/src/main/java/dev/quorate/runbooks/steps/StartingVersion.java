@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Version;
@@ -28,7 +29,7 @@ public record StartingVersion(Optional<Version> release, Optional<Version> minor
         var minor = seen.database(host)
                 .flatMap(DatabaseEnd::clusterVersion)
                 .filter(stored -> stored.isAtLeast(3, 1, 0))
-                .or(seen::clusterVersion)
+                .or(() -> ClusterVersion.of(seen))
                 .or(() -> running.map(other -> new Version(other.major(), other.minor(), 0)));
         return new StartingVersion(
                 seen.pod(host).isPresent() ? running.or(() -> installed) : installed.or(() -> own), minor);

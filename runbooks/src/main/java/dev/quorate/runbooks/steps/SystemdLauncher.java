@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -102,7 +103,7 @@ public sealed interface SystemdLauncher extends Launcher permits UnitLauncher, S
     }
 
     @Override
-    default List<Step> startAsUsual(Url peerUrl, HostView.WalIdentity log, Check before) {
+    default List<Step> startAsUsual(Url peerUrl, WalIdentity log, Check before) {
         var answers = new ClusterCheck.Answers(address(), unit(), peerUrl);
         return List.of(
                 HostSteps.unmaskWithoutUndo(place(), before, Risk.CHANGING),

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
@@ -137,17 +137,14 @@ class CurePlansTest {
                         "it has another history",
                         stopped().host(2, host -> host.holds(40, 50, Shared.NO)),
                         "a different write"),
-                noStart(
-                        "it is foreign",
-                        withLog(new HostView.WalIdentity(Scene.id(2), new ClusterId(7))),
-                        "belongs to cluster"),
+                noStart("it is foreign", withLog(new WalIdentity(Scene.id(2), new ClusterId(7))), "belongs to cluster"),
                 noStart(
                         "it has another member's disk",
-                        withLog(new HostView.WalIdentity(Scene.id(3), Scene.CLUSTER)),
+                        withLog(new WalIdentity(Scene.id(3), Scene.CLUSTER)),
                         "both hold"),
                 noStart(
                         "it has a removed member's data",
-                        withLog(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
+                        withLog(new WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "not in the member list"),
                 noStart("its log is damaged", stopped().host(2, host -> host.damaged = true), "damaged"),
                 noStart(
@@ -198,7 +195,7 @@ class CurePlansTest {
                         "real address"));
     }
 
-    private static Scene withLog(HostView.WalIdentity log) {
+    private static Scene withLog(WalIdentity log) {
         return stopped().host(2, host -> host.wal = Optional.of(log));
     }
 

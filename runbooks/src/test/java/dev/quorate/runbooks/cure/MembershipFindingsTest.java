@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -73,7 +73,7 @@ class MembershipFindingsTest {
                                     false,
                                     revision,
                                     V2Store.OFF))
-                    .host(number, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(number), id)));
+                    .host(number, host -> host.wal = Optional.of(new WalIdentity(Scene.id(number), id)));
         }
         return scene;
     }

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.DeletedKeys;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.command.FreeTextParser;
@@ -165,8 +166,8 @@ final class KeyRequestsTest {
     @Test
     void a_member_that_fails_during_the_run_does_not_halt_it_but_a_lost_quorum_does() {
         var plan = (Plan) RestoredKeys.plan(Scene.of(3), 1000, NAMESPACE);
-        var degraded = Scene.of(3).gone(2).state().fingerprint();
-        var lost = SceneFactory.OLD.loneSurvivor(3).state().fingerprint();
+        var degraded = Fingerprint.of(Scene.of(3).gone(2).state());
+        var lost = Fingerprint.of(SceneFactory.OLD.loneSurvivor(3).state());
 
         assertThat(plan.fingerprint().differences(degraded)).isNotEmpty();
         assertThat(StateDrift.findUnexplained(plan, 2, plan.fingerprint(), degraded))

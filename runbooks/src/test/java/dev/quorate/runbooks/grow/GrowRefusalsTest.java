@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.stage.Golden;
@@ -115,11 +116,11 @@ class GrowRefusalsTest {
                         "etcd 3.5.16 is installed"),
                 onSpare(
                         "the log of a removed member",
-                        host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
+                        host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "somebody has removed"),
                 onProxy(
                         "a proxy's host with a member's log",
-                        host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
+                        host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "somebody has removed"));
     }
 

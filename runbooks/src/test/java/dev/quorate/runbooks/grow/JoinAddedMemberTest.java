@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.members.UnstartedMemberDetector;
 import dev.quorate.core.json.StoredJson;
@@ -109,7 +110,7 @@ class JoinAddedMemberTest {
     @Test
     void the_keys_of_another_cluster_are_not_moved_aside() {
         var scene = addedWithoutQuorum(1).host(2, host -> {
-            host.wal = Optional.of(new HostView.WalIdentity(new MemberId(7), new ClusterId(7)));
+            host.wal = Optional.of(new WalIdentity(new MemberId(7), new ClusterId(7)));
             host.holds(9, 20, Shared.UNKNOWN);
         });
 

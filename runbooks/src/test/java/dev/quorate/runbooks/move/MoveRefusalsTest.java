@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.stage.Golden;
@@ -67,10 +68,7 @@ class MoveRefusalsTest {
                 no(
                         "its host with another member's log",
                         MOVING,
-                        spare().host(
-                                        2,
-                                        host -> host.wal =
-                                                Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER))),
+                        spare().host(2, host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER))),
                         "the wrong host, the wrong disk or an old copy"),
                 no("its masked unit", MOVING, spare().host(2, SceneHost::fenced), "is masked"),
                 no(

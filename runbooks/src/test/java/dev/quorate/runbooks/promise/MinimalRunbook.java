@@ -3,6 +3,7 @@ package dev.quorate.runbooks.promise;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -43,7 +44,7 @@ final class MinimalRunbook implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var health = (ClusterHealth.Clear) seen.health();
+        var health = (ClusterHealth.Clear) ClusterHealth.of(seen);
         var endpoint = seen.endpoints().getFirst().endpoint();
         var host = endpoint.address();
         var save = new Step(
@@ -71,7 +72,7 @@ final class MinimalRunbook implements Runbook {
                 health.id(),
                 "3.4.23",
                 seen.at(),
-                seen.fingerprint(),
+                Fingerprint.of(seen),
                 Arithmetic.of(health),
                 List.of(new HostFocus(host, UNIT, "/var/lib/etcd2", "")),
                 Remarks.NONE,

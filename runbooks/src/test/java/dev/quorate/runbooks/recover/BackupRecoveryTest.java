@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.run.RunState;
@@ -77,7 +77,7 @@ class BackupRecoveryTest {
     @ValueSource(strings = {"damaged", "short", "foreign"})
     void a_backup_with_an_unusable_wal_is_restored_from_its_database(String fault) throws InterruptedException {
         var writes = setNewestDataAside(SUFFIX);
-        var stranger = new HostView.WalIdentity(new MemberId(7), new ClusterId(7));
+        var stranger = new WalIdentity(new MemberId(7), new ClusterId(7));
         bot.interceptor.faultyLog = "10.0.1.2:/var/lib/etcd2/member." + SUFFIX;
         bot.interceptor.logFault = read -> switch (fault) {
             case "damaged" -> new WalResult.Damaged("a checksum is wrong", read.database(), read.v2());

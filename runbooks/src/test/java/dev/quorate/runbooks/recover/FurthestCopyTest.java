@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;
@@ -264,7 +264,7 @@ class FurthestCopyTest {
         for (var seed = 0; seed < Sample.size(30, 200); seed++) {
             var random = new SplittableRandom(seed);
             var scene = SceneFactory.OLD.loneSurvivor(5).host(2, host -> {
-                host.wal = Optional.of(new HostView.WalIdentity(Scene.id(2), Scene.CLUSTER));
+                host.wal = Optional.of(new WalIdentity(Scene.id(2), Scene.CLUSTER));
                 host.entries.add("member");
             });
             for (var number = 1; number <= 2; number++) {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -137,7 +138,7 @@ class RecoverPlansTest {
         var scene = gone(SceneFactory.OLD.loneSurvivor(5), 5).host(2, host -> {
             Flavor.idle(host);
             host.entries.add("member");
-            host.wal = Optional.of(new HostView.WalIdentity(Scene.id(2), Scene.CLUSTER));
+            host.wal = Optional.of(new WalIdentity(Scene.id(2), Scene.CLUSTER));
             host.end = Optional.of(new LogEnd(7, 90, 90, 7, false));
         });
         var plan = recovering("10.0.1.1 lost 10.0.1.5", scene);

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.stage.Flavor;
@@ -40,7 +41,7 @@ class RecoverRefusalsTest {
         return no(name, FROM, lone().host(1, bend), key);
     }
 
-    private static void holds(SceneHost host, HostView.WalIdentity log) {
+    private static void holds(SceneHost host, WalIdentity log) {
         Flavor.idle(host);
         host.entries.add("member");
         host.wal = Optional.of(log);
@@ -86,7 +87,7 @@ class RecoverRefusalsTest {
                 no(
                         "a member that was wiped and started again under its old id",
                         "recover cluster from 10.0.1.2",
-                        lone().host(2, host -> holds(host, new HostView.WalIdentity(Scene.id(2), Scene.CLUSTER)))
+                        lone().host(2, host -> holds(host, new WalIdentity(Scene.id(2), Scene.CLUSTER)))
                                 .host(2, host -> host.end = Optional.of(new LogEnd(0, 0, 0, 9, false))),
                         "10.0.1.2 has no etcd data"));
     }
@@ -113,12 +114,12 @@ class RecoverRefusalsTest {
                 no(
                         "a log of another cluster",
                         FROM,
-                        lone().host(2, host -> holds(host, new HostView.WalIdentity(Scene.id(2), new ClusterId(77)))),
+                        lone().host(2, host -> holds(host, new WalIdentity(Scene.id(2), new ClusterId(77)))),
                         "data of different clusters"),
                 no(
                         "one member's log on two hosts",
                         FROM,
-                        lone().host(2, host -> holds(host, new HostView.WalIdentity(Scene.id(1), Scene.CLUSTER))),
+                        lone().host(2, host -> holds(host, new WalIdentity(Scene.id(1), Scene.CLUSTER))),
                         "More than one host holds the data of member"));
     }
 

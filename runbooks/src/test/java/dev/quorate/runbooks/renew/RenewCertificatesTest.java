@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Quorum;
@@ -361,14 +362,14 @@ final class RenewCertificatesTest {
 
     @Test
     void the_quorum_that_comes_back_does_not_stop_the_run() {
-        var healthy = seen().fingerprint();
+        var healthy = Fingerprint.of(seen());
         tooLate();
         var plan = plan();
         assertThat(StateDrift.findUnexplained(plan, 4, plan.fingerprint(), healthy))
                 .isEmpty();
 
         scene.host(3, host -> host.machineId = "another");
-        assertThat(StateDrift.findUnexplained(plan, 4, plan.fingerprint(), seen().fingerprint()))
+        assertThat(StateDrift.findUnexplained(plan, 4, plan.fingerprint(), Fingerprint.of(seen())))
                 .hasSize(1);
     }
 }

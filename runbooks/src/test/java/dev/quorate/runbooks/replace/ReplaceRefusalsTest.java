@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -162,7 +163,7 @@ class ReplaceRefusalsTest {
                         "must not mix minor versions"),
                 onHost(
                         "the log of another member",
-                        host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
+                        host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "the wrong host, the wrong disk or an old copy"),
                 onHost(
                         "a unit that was guessed by its name",

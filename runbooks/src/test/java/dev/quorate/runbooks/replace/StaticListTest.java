@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
@@ -21,7 +21,7 @@ class StaticListTest {
                 "replace member 10.0.1.2",
                 SceneFactory.OLD.of(3).silent(2).host(2, host -> {
                     host.crashLoops();
-                    host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), new ClusterId(77)));
+                    host.wal = Optional.of(new WalIdentity(Scene.id(9), new ClusterId(77)));
                     host.end = Optional.of(new LogEnd(term, 3, 3, term, false));
                     host.database = Optional.of(DatabaseEnd.of(revision, 3));
                 }));

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.stage.Golden;
@@ -77,7 +78,7 @@ class ShrinkRefusalsTest {
                         "use the tool that set up this etcd"),
                 onHost(
                         "the log of another member",
-                        host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
+                        host -> host.wal = Optional.of(new WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "the wrong host, the wrong disk or an old copy"),
                 onHost("a masked unit", SceneHost::fenced, "is masked"),
                 onHost("no data directory", host -> host.dataKnown = false, "do not give an absolute path"),

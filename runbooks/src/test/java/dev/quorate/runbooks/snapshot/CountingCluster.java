@@ -4,10 +4,10 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.V2Store;
@@ -109,7 +109,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         var name = call.fileName();
-        var sum = Fingerprint.sha256(name);
+        var sum = Sha256.of(name);
         taken.add(new Truth(name, clock.elapsed(), revision, keys, id, odd.contains(via)));
         folder.files.put(
                 name,

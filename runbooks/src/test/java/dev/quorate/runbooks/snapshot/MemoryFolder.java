@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.port.Cancellation;
@@ -82,8 +82,7 @@ final class MemoryFolder implements SnapshotFolder {
 
     @Override
     public void receive(Snapshot described, InputStream bytes, Cancellation cancellation) throws IOException {
-        if (!Fingerprint.sha256(new String(bytes.readAllBytes(), StandardCharsets.UTF_8))
-                .equals(described.sha256())) {
+        if (!Sha256.of(new String(bytes.readAllBytes(), StandardCharsets.UTF_8)).equals(described.sha256())) {
             throw new OffSiteStorage.DamagedCopy("it does not match its checksum");
         }
         writeMetadata(described);

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.snapshot;
 
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.StoredChange;
@@ -41,7 +41,7 @@ final class ModelFolder implements SnapshotFolder {
 
     /// Returns the checksum.
     String register(String name, ModelData data) {
-        var sum = Fingerprint.sha256(name);
+        var sum = Sha256.of(name);
         contents.put(sum, data);
         return sum;
     }

@@ -21,6 +21,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.database.ChangeKind;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.LatestRestoreGuard;
@@ -268,7 +269,9 @@ final class RecordingBot implements AutoCloseable {
         var name = supplied instanceof SnapshotProvider.Ready ready ? ready.fileName() : Optional.<String>empty();
         return name.filter(_ -> word.equals("latest"))
                 .<Planned>flatMap(file -> LatestRestoreGuard.findRefusal(
-                        seen, Survey.chooseRestore(seen), seen.catalog().findByName(file)))
+                        seen,
+                        Survey.chooseRestore(seen),
+                        SnapshotCatalog.of(seen).findByName(file)))
                 .orElseGet(() -> SnapshottingBot.complete(supplied, SnapshottingBot.plan(name.orElse(word), seen)));
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.plan.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,7 +156,7 @@ final class RestoreOracle {
                 .forEach(ends::add);
         var offered = Stream.concat(
                         listPromised().stream().map(Moment::data),
-                        bot.look().catalog().all().stream().map(one -> bot.etcd.folder.dataOf(one.sha256())))
+                        SnapshotCatalog.of(bot.look()).all().stream().map(one -> bot.etcd.folder.dataOf(one.sha256())))
                 .toList();
         assertThat(ends)
                 .as("%s gives %s, and must have all offered writes up to one of these", what, data)

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.snapshot.RetentionPolicy;
@@ -123,7 +124,7 @@ final class SnapshotHistory {
         } else {
             // Nobody can tell the first steps of a slow loss from ordinary use.
             var card = PlanText.card(bot.restorePlan(
-                    bot.allLost().catalog().latest().orElseThrow().fileName()));
+                    SnapshotCatalog.of(bot.allLost()).latest().orElseThrow().fileName()));
             var fullest = cluster.taken.stream()
                     .filter(one -> card.contains(one.name()))
                     .max(Comparator.comparingLong(CountingCluster.Truth::keys))

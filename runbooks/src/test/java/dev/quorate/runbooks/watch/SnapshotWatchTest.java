@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
@@ -169,7 +170,7 @@ final class SnapshotWatchTest {
         assertThat(told).isEmpty();
         assertThat(codes()).contains("snapshot-late");
         assertThat(view().state()).isEqualTo(ClusterStatus.State.HEALTHY);
-        assertThat(view().seen().orElseThrow().catalog().all()).hasSize(1);
+        assertThat(SnapshotCatalog.of(view().seen().orElseThrow()).all()).hasSize(1);
     }
 
     private void compared(boolean differs) {

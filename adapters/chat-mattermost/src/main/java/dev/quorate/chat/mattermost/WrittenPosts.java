@@ -1,7 +1,7 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 /// Remembers our latest posts as the server acknowledged them, to recognize an edit by somebody else. The server sets
@@ -14,7 +14,7 @@ final class WrittenPosts {
         static Version of(JsonNode post) {
             return new Version(
                     post.path("edit_at").asLong(),
-                    Fingerprint.sha256(post.path("message").asText()));
+                    Sha256.of(post.path("message").asText()));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.etcd.connection;
 
 import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.network.PrivateKeys;
 import dev.quorate.core.network.WholeFile;
 import io.grpc.netty.GrpcSslContexts;
@@ -64,7 +64,7 @@ public final class TlsContextCache {
 
     private static String readDigest(PemSource source) {
         try {
-            return Fingerprint.sha256(source.read());
+            return Sha256.of(source.read());
         } catch (WholeFile.TooLargeException e) {
             throw new UnusableFilesException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.SnapshotLogin.Cause;
@@ -60,7 +60,7 @@ public final class SnapshotLoginVerifier {
     private List<Snapshot> checkLogins(List<Snapshot> newestFirst, boolean hasToken) {
         var user = findUser(access).orElse("");
         var password = access.login().map(login -> login.password().get());
-        evictAllBut(newestFirst, user, password.map(Fingerprint::sha256).orElse(""));
+        evictAllBut(newestFirst, user, password.map(Sha256::of).orElse(""));
         roundsLeft = MAX_BCRYPT_ROUNDS;
         var neededNow = hasToken
                 || findStoredAuth(newestFirst.getFirst(), user)

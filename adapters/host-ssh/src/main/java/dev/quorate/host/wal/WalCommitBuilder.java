@@ -1,7 +1,7 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.database.ProtobufFields;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptCommand;
@@ -39,7 +39,7 @@ public record WalCommitBuilder(
         var records = Base64.getEncoder().encodeToString(encodeRecords());
         var number = HexFormat.of().toHexDigits(file.number());
         var offset = Long.toString(position.offset());
-        var sha256 = Fingerprint.sha256(records);
+        var sha256 = Sha256.of(records);
         return ScriptCommand.of(HostScript.COMMIT_LOG, directory, number, offset, position.found(), sha256)
                 .withInput(new ScriptCommand.TextInput(records));
     }

@@ -1,8 +1,8 @@
 package dev.quorate.host.wal;
 
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.database.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -2,11 +2,11 @@ package dev.quorate.host.wal;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.StoredMembership.ConfChange;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.database.EtcdDatabase;
 import dev.quorate.core.database.ProtobufFields;
 import java.nio.charset.StandardCharsets;

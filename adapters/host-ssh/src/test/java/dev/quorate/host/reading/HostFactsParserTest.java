@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DropIn;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.host.Fixtures;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,7 @@ final class HostFactsParserTest {
             assertThat(data.mode()).isEqualTo("755");
             assertThat(data.owner()).isEqualTo("etcd");
             assertThat(data.entries()).containsExactly("member");
-            assertThat(data.wal()).contains(new HostView.WalIdentity(member(), cluster()));
+            assertThat(data.wal()).contains(new WalIdentity(member(), cluster()));
         });
     }
 
@@ -121,7 +122,7 @@ final class HostFactsParserTest {
         assertThat(unit.arguments()).isEmpty();
         assertThat(unit.loadedDropIns()).isEmpty();
         assertThat(unit.dropIns()).hasSize(1);
-        assertThat(facts.data().orElseThrow().wal()).contains(new HostView.WalIdentity(member(), cluster()));
+        assertThat(facts.data().orElseThrow().wal()).contains(new WalIdentity(member(), cluster()));
         assertThat(facts("look-masked.out", Optional.empty()).data()).isEmpty();
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.host.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.DirectoryLock;
 import dev.quorate.host.ScriptResult;
@@ -290,7 +290,7 @@ final class CopyDataTest {
         var sums = new TreeMap<String, String>();
         try (var files = Files.walk(directory)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
-                sums.put(directory.relativize(file).toString(), Fingerprint.sha256(Files.readString(file)));
+                sums.put(directory.relativize(file).toString(), Sha256.of(Files.readString(file)));
             }
         }
         return sums;

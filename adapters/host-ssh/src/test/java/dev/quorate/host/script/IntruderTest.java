@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.testing.Await;
@@ -64,7 +64,7 @@ final class IntruderTest {
         var text = "snapshot";
         var command = new ScriptCommand(
                 HostScript.RECEIVE_SNAPSHOT,
-                List.of(data.toString(), "restore.db", Fingerprint.sha256(text)),
+                List.of(data.toString(), "restore.db", Sha256.of(text)),
                 new ScriptCommand.TextInput(text),
                 Optional.empty(),
                 "");

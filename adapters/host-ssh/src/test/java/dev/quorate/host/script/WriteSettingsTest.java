@@ -3,7 +3,7 @@ package dev.quorate.host.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.ScriptResult;
 import java.io.IOException;
@@ -56,10 +56,10 @@ final class WriteSettingsTest {
 
     @Test
     void what_did_not_arrive_as_it_was_sent_leaves_nothing_and_replaces_nothing() throws Exception {
-        assertNo(sent(owner(), Fingerprint.sha256(CONTENT), CONTENT.substring(1)), "was damaged in transfer");
+        assertNo(sent(owner(), Sha256.of(CONTENT), CONTENT.substring(1)), "was damaged in transfer");
         assertThat(names()).isEmpty();
         assertThat(write(owner(), "name: b\n").status()).isZero();
-        assertNo(sent(owner(), Fingerprint.sha256(CONTENT), ""), "was damaged in transfer");
+        assertNo(sent(owner(), Sha256.of(CONTENT), ""), "was damaged in transfer");
         assertThat(file).hasContent("name: b\n");
         assertThat(names()).containsExactly("zz-quorate-1.yaml");
     }
@@ -87,7 +87,7 @@ final class WriteSettingsTest {
     void a_full_disk_leaves_nothing() throws Exception {
         try (var disk = new SmallDisk(directory, 1)) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-            var ran = ScriptResult.of(disk, command(owner(), Fingerprint.sha256("x"), "x".repeat(3 << 20)));
+            var ran = ScriptResult.of(disk, command(owner(), Sha256.of("x"), "x".repeat(3 << 20)));
             assertNo(ran, "is the disk full?");
             assertThat(names()).isEmpty();
         }
@@ -95,7 +95,7 @@ final class WriteSettingsTest {
 
     @Test
     void what_does_not_come_to_its_end_in_time_leaves_nothing() throws Exception {
-        var command = command(owner(), Fingerprint.sha256(CONTENT), CONTENT);
+        var command = command(owner(), Sha256.of(CONTENT), CONTENT);
         assertThat(ScriptResult.unfed(command, ScriptResult.SHORT).status()).isEqualTo(124);
         assertThat(names()).isEmpty();
     }
@@ -111,7 +111,7 @@ final class WriteSettingsTest {
     }
 
     private ScriptResult write(String owner, String content) throws IOException, InterruptedException {
-        return sent(owner, Fingerprint.sha256(content), content);
+        return sent(owner, Sha256.of(content), content);
     }
 
     private ScriptResult sent(String owner, String sha256, String content) throws IOException, InterruptedException {

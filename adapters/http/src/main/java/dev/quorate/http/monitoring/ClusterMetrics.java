@@ -27,11 +27,11 @@ final class ClusterMetrics {
 
         static ClusterData of(ClusterStatus view) {
             Optional<Quorum> quorum = view.seen()
-                    .map(ClusterState::health)
+                    .map(ClusterHealth::of)
                     .flatMap(health -> health instanceof ClusterHealth.Clear clear
                             ? Optional.of(clear.quorum())
                             : Optional.empty());
-            return new ClusterData(view, view.state(), quorum, view.seen().map(ClusterState::catalog));
+            return new ClusterData(view, view.state(), quorum, view.seen().map(SnapshotCatalog::of));
         }
 
         Stream<Snapshot> snapshots() {

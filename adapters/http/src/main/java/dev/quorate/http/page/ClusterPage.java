@@ -3,9 +3,8 @@ package dev.quorate.http.page;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
@@ -84,7 +83,7 @@ record ClusterPage(
 
     static ClusterPage of(ClusterStatus view, Activity activity, People people, HistoryRange range, Instant now) {
         var name = view.inventory().name();
-        var catalog = view.seen().map(ClusterState::catalog);
+        var catalog = view.seen().map(SnapshotCatalog::of);
         var snapshots = catalog.map(all -> snapshotRows(all, now)).orElse(List.of());
         var older = catalog.map(all -> all.all().size()).orElse(0) - snapshots.size();
         var verdict = Verdict.of(view, activity.open(), people, now);
@@ -130,7 +129,7 @@ record ClusterPage(
     }
 
     private static boolean warnsOfMember(ClusterStatus view) {
-        return view.seen().map(ClusterState::health).orElse(null) instanceof ClusterHealth.Clear clear
+        return view.seen().map(ClusterHealth::of).orElse(null) instanceof ClusterHealth.Clear clear
                 && clear.quorum().healthy() < clear.quorum().voters()
                 && view.findings().stream().anyMatch(finding -> finding.severity() == Severity.WARNING);
     }
@@ -149,8 +148,7 @@ record ClusterPage(
 
     private static FindingRow toFindingRow(Finding finding, ClusterName cluster) {
         return new FindingRow(
-                Fingerprint.sha256(finding.code().id() + " " + finding.subject())
-                        .substring(0, 8),
+                Sha256.of(finding.code().id() + " " + finding.subject()).substring(0, 8),
                 Badge.of(finding.severity()),
                 finding.code().id(),
                 RichText.of(finding.summary()),

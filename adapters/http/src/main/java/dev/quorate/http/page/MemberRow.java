@@ -15,7 +15,7 @@ import java.util.List;
 record MemberRow(Badge badge, String where, String name, String role, String version, String database, String why) {
 
     static List<MemberRow> of(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 ? clear.members().stream()
                         .sorted(Comparator.comparing(Member::endpoint))
                         .map(member -> of(seen, clear, member))

@@ -212,7 +212,7 @@ record OverviewPage(
 
     private static Optional<Quorum> quorumOf(ClusterStatus view) {
         return view.seen()
-                .flatMap(seen -> seen.health() instanceof ClusterHealth.Clear clear
+                .flatMap(seen -> ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                         ? Optional.of(clear.quorum())
                         : Optional.empty());
     }

@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.People.Account;
@@ -125,6 +125,6 @@ public final class PageSessions {
     }
 
     private static String hash(String secret) {
-        return Fingerprint.sha256(secret);
+        return Sha256.of(secret);
     }
 }

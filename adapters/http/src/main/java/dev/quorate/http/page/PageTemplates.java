@@ -3,7 +3,7 @@ package dev.quorate.http.page;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.http.HttpReply;
@@ -34,7 +34,7 @@ final class PageTemplates {
     private final Map<String, Template> templates = new HashMap<>();
     private final String style = readResource("style.css");
     private final String script = readResource("refresh.js");
-    private final String assetVersion = Fingerprint.sha256(style + script).substring(0, 8);
+    private final String assetVersion = Sha256.of(style + script).substring(0, 8);
     private final String icon = readResource("icon.svg");
 
     PageTemplates(UnaryOperator<String> secretMask, PodNames names) {

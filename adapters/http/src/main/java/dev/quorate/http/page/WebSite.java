@@ -91,7 +91,7 @@ public final class WebSite {
                 List.of(URI.create(settings.address().base()).getHost()));
         pageAuthenticator = new PageAuthenticator(settings, sessions);
         secretMask = sources.redaction()::mask;
-        templates = new PageTemplates(secretMask, Inventory.podNamesOf(settings.clusters().stream()));
+        templates = new PageTemplates(secretMask, PodNames.ofClusters(settings.clusters().stream()));
         index = new RunIndex(sources.auditRecord(), secretMask, sources.clock());
         incidents = new IncidentIndex(sources.texts().incidents(), secretMask, sources.clock());
         people = settings.people();

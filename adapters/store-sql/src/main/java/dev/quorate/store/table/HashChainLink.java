@@ -1,6 +1,6 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.run.AuditCheckpoint;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ record HashChainLink(long position, String head, String text, long lastDelivery,
 
     boolean follows(AuditCheckpoint before) {
         return position == before.position() + 1
-                && head.equals(Fingerprint.sha256(position + "\n" + before.head() + "\n" + text));
+                && head.equals(Sha256.of(position + "\n" + before.head() + "\n" + text));
     }
 
     /// Counts this event for its run, and checks that no other event has its sequence number there.

@@ -1,6 +1,6 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 
 /// An event as it is stored, with its place in the whole record and the hash over everything up to it.
 ///
@@ -13,7 +13,7 @@ public record SealedEvent(
     /// break, so no two events give the same text.
     public static String computeChainHash(
             long position, String previous, String run, long sequence, String at, String kind, String body) {
-        return Fingerprint.sha256(
+        return Sha256.of(
                 String.join("\n", String.valueOf(position), previous, run, String.valueOf(sequence), at, kind, body));
     }
 
@@ -23,7 +23,7 @@ public record SealedEvent(
     }
 
     static String extendRunHash(String before, String head) {
-        return Fingerprint.sha256(before + "\n" + head);
+        return Sha256.of(before + "\n" + head);
     }
 
     boolean isIntact() {

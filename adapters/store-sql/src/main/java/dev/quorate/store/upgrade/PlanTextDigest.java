@@ -1,7 +1,7 @@
 package dev.quorate.store.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Digest;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,7 +17,7 @@ final class PlanTextDigest {
     static Digest of(JsonNode plan) {
         var digest = new PlanTextDigest();
         digest.appendPlan(plan);
-        return new Digest(Fingerprint.sha256(digest.text.toString()));
+        return new Digest(Sha256.of(digest.text.toString()));
     }
 
     private void appendPlan(JsonNode plan) {

@@ -2,7 +2,7 @@ package dev.quorate.store.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
@@ -47,7 +47,7 @@ final class SpoolFolderTest {
                         .containsExactlyElementsOf(IntStream.range(from, from + 10_000)
                                 .mapToObj(i -> "line ä " + i)
                                 .toList());
-                assertThat(slice.sha256()).isEqualTo(Fingerprint.sha256(text.getLast()));
+                assertThat(slice.sha256()).isEqualTo(Sha256.of(text.getLast()));
             }
             assertThat(Files.readString(own.resolve("host-logs").resolve(RUN + "-1.log")))
                     .isEqualTo(String.join("", text));
@@ -65,7 +65,7 @@ final class SpoolFolderTest {
             var slice = file.takeSlice();
             assertThat(slice.lines()).isEqualTo(3);
             assertThat(read(spool, slice)).isEqualTo("before\n" + line + "\nbehind\n");
-            assertThat(slice.sha256()).isEqualTo(Fingerprint.sha256(read(spool, slice)));
+            assertThat(slice.sha256()).isEqualTo(Sha256.of(read(spool, slice)));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.json.CoreTypeIntrospector;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
@@ -96,7 +97,7 @@ final class EventCodecTest {
         var body = written(proposed);
         var plan = body.substring(body.indexOf("{\"title\""), body.lastIndexOf(",\"digest\""));
 
-        assertThat(proposed.request().digest().hex()).isEqualTo(Fingerprint.sha256(plan));
+        assertThat(proposed.request().digest().hex()).isEqualTo(Sha256.of(plan));
         assertThatThrownBy(() -> codec.read(new RunId("r"), 1, body.replace("{\"title\":", "{\"title\": ")))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("cannot be trusted: its plan has the digest");

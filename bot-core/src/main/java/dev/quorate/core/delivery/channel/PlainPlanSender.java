@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
@@ -100,7 +100,7 @@ final class PlainPlanSender<M> {
             if (message.isEmpty()) {
                 return renderParts(card, maxChars * 3 / 4);
             }
-            parts.add(new Part<>("whole " + Fingerprint.sha256(text).substring(0, 12), message.get()));
+            parts.add(new Part<>("whole " + Sha256.of(text).substring(0, 12), message.get()));
         }
         return parts;
     }

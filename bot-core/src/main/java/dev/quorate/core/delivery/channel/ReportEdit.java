@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.channel.AlarmThread.PostedReport;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.IncidentTurn;
@@ -25,7 +25,7 @@ record ReportEdit(AlarmThread thread, int position, PendingTurn latest) {
 
     /// Stands for all that an edit changes.
     static String hash(String state, boolean isOutdated, List<String> buttons) {
-        return Fingerprint.sha256(state + isOutdated + buttons);
+        return Sha256.of(state + isOutdated + buttons);
     }
 
     private String hash() {

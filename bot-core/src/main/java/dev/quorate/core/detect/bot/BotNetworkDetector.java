@@ -42,7 +42,7 @@ public final class BotNetworkDetector implements Detector {
             return List.of();
         }
         // While the quorum is seen, a member that the bot cannot see is a case of its own, and no emergency.
-        return seen.health() instanceof ClusterHealth.Clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? silent.stream()
                         .flatMap(member -> explainSilence(seen, List.of(member)))
                         .map(found -> found.as(Severity.WARNING))

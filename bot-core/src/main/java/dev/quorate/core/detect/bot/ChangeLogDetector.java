@@ -36,7 +36,7 @@ public final class ChangeLogDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var log = seen.schedule().changeLog();
-        if (!log.isOn() || !(seen.health() instanceof ClusterHealth.Clear)) {
+        if (!log.isOn() || !(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             return List.of();
         }
         var found = new ArrayList<Finding>();

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -20,7 +21,7 @@ public final class DamagedSnapshotDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.catalog().all().stream()
+        return SnapshotCatalog.of(seen).all().stream()
                 .limit(1)
                 // The catalog has the copy in place of a file that has rotted.
                 .map(newest -> seen.snapshots().stream()
@@ -34,8 +35,10 @@ public final class DamagedSnapshotDetector implements Detector {
 
     private static Finding toFinding(Snapshot damaged, ClusterState seen) {
         var restoreTest = damaged.proof().orElseThrow();
-        var usable = seen.catalog().latest().map(one -> "The newest usable one is " + one.describeAge(seen.at()) + ".");
-        var cure = seen.health() instanceof ClusterHealth.Clear
+        var usable = SnapshotCatalog.of(seen)
+                .latest()
+                .map(one -> "The newest usable one is " + one.describeAge(seen.at()) + ".");
+        var cure = ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? new Cure.Command(
                         "Check the disk of my own machine. Then take a new snapshot:", BotCommand.SAVE_SNAPSHOT)
                 : new Cure.ByHand("Check the disk of my own machine.");

@@ -108,7 +108,7 @@ public final class KubernetesAccessDetector implements Detector {
     /// Beside a quorum, the finding is why each of these members counts as down.
     private static List<Finding> weigh(Finding finding, List<ObservedMember> closed, ClusterState seen) {
         var told = finding.meaning("So I cannot check etcd there. It may be healthy, so restart and replace nothing.");
-        return seen.health() instanceof ClusterHealth.Clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 ? closed.stream()
                         .map(member -> told.withSeverity(Severity.WARNING).withSubject(new Subject.Host(member.host())))
                         .toList()

@@ -93,7 +93,7 @@ public final class SlowBotDetector implements Detector {
         if (unknown.isEmpty()) {
             return List.of();
         }
-        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var hasQuorum = ClusterHealth.of(seen) instanceof ClusterHealth.Clear;
         // A finding about the bot would also excuse the members that are really down.
         if (!hasQuorum && unknown.size() == silent.size()) {
             return List.of(toFinding(new Subject.Bot(), unknown));

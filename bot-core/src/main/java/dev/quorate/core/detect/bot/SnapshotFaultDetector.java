@@ -33,10 +33,10 @@ public final class SnapshotFaultDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             return List.of();
         }
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         var found = new ArrayList<Finding>();
         new TreeMap<>(seen.schedule().faults())
                 .forEach((fault, why) -> found.add(toFinding(fault, why, seen, catalog)));

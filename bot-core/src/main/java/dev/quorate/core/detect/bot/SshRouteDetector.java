@@ -32,7 +32,7 @@ public final class SshRouteDetector implements Detector {
         if (KubernetesAccessDetector.isStatefulSet(seen)) {
             return List.of();
         }
-        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var hasQuorum = ClusterHealth.of(seen) instanceof ClusterHealth.Clear;
         var groups = new LinkedHashMap<Subject, List<CutOffHost>>();
         for (var one : findCutOffHosts(seen)) {
             // Beside a quorum, the finding is why this one member counts as down.

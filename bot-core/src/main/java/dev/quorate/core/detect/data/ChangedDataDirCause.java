@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.data;
 
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -27,7 +28,7 @@ public final class ChangedDataDirCause implements HostCause {
         var looksWiped = new WipedDataCause()
                 .detect(host)
                 .filter(found -> found.code().id().equals("data-wiped"));
-        var isNew = host.seen().lastMemberList().stream()
+        var isNew = TrustedMemberList.of(host.seen()).members().stream()
                 .anyMatch(member -> member.isAt(host.address()) && !member.started());
         return looksWiped
                 .filter(_ -> !isNew)

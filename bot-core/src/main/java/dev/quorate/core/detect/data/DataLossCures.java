@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -21,7 +23,7 @@ public record DataLossCures(ObservedHost host) {
     /// Whether starting etcd from the data on this host loses nothing, as far as the observation shows.
     public static boolean isSafeToStart(ObservedHost host) {
         return host.hasWal()
-                && !host.seen().holdsOutdatedLog(host.address())
+                && !new RestoredData(host.seen()).holdsOutdatedLog(host.address())
                 && host.compareDataToQuorum()
                         .filter(standing -> Copies.isUnique(standing) || standing instanceof Copies.Unsure)
                         .isEmpty();
@@ -84,7 +86,10 @@ public record DataLossCures(ObservedHost host) {
                             + ", because " + risk);
         }
         return finding.meaning("I know of no other member that has the data, and a restart will not help."
-                + host.seen().catalog().latest().map(this::describeAge).orElse(""));
+                + SnapshotCatalog.of(host.seen())
+                        .latest()
+                        .map(this::describeAge)
+                        .orElse(""));
     }
 
     private String describeAge(Snapshot snapshot) {

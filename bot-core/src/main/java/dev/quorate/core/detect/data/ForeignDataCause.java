@@ -2,12 +2,12 @@ package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
@@ -92,7 +92,7 @@ public final class ForeignDataCause implements HostCause {
                         unit -> !unit.masked() && (!unit.stopped() || (unit.startsAtBoot() && !unit.isStartLocked())));
     }
 
-    private static Finding otherClusterFinding(ObservedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
+    private static Finding otherClusterFinding(ObservedHost host, WalIdentity log, ClusterHealth.Clear clear) {
 
         var finding = CLUSTER_ID_MISMATCH
                 .on(host.address(), host.address() + " cannot join because its data belongs to another cluster.")
@@ -115,7 +115,7 @@ public final class ForeignDataCause implements HostCause {
                         "foreign");
     }
 
-    private static Finding removedMemberFinding(ObservedHost host, HostView.WalIdentity log) {
+    private static Finding removedMemberFinding(ObservedHost host, WalIdentity log) {
         var summary =
                 host.address() + " holds the data of member " + log.member() + ", which was removed from the cluster.";
         var finding = REMOVED_MEMBER_DATA

@@ -54,7 +54,7 @@ public final class QuotaDetector implements Detector {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.status().map(status -> new Database(member, status)).stream())
                 .max(Comparator.comparingDouble(Database::shareOfQuota).thenComparingLong(Database::bytes))
-                .map(fullest -> switch (seen.health()) {
+                .map(fullest -> switch (ClusterHealth.of(seen)) {
                     case ClusterHealth.Clear health ->
                         health.healthyVoters().isEmpty() ? List.<Finding>of() : detectWithQuorum(fullest, health);
                     case ClusterHealth.NoQuorum _ -> detectWithoutQuorum(fullest);

@@ -32,7 +32,7 @@ public final class QuotaForecastDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)
                 || !clear.alarms().isEmpty()) {
             return List.of();
         }

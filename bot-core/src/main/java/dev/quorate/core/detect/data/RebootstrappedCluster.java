@@ -9,6 +9,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +23,7 @@ public final class RebootstrappedCluster {
 
     /// Returns its hosts, if another host still has the first history.
     public static List<Address> findFounders(ClusterState seen) {
-        var voters = seen.voterHosts();
+        var voters = TrustedMemberList.voterHosts(seen);
         return seen.snapshots().stream()
                 .filter(snapshot -> voters.stream().anyMatch(host -> hasDataFromBefore(snapshot, host, seen)))
                 .flatMap(snapshot -> findFoundersAfter(snapshot, seen).stream())
@@ -32,7 +34,7 @@ public final class RebootstrappedCluster {
     /// Returns the sound snapshots of the first history, the newest first. Whatever their revision, they have keys
     /// that the second one lacks.
     public static List<Snapshot> earlierSnapshots(ClusterState seen) {
-        return seen.catalog()
+        return SnapshotCatalog.of(seen)
                 .undamaged()
                 .filter(snapshot -> DataPresence.ofDatabase(snapshot.revision()).hasData()
                         && findFoundersAfter(snapshot, seen).isPresent())
@@ -45,7 +47,7 @@ public final class RebootstrappedCluster {
         return (member.voter() && seen.lineage().heldDown().contains(member.address()))
                 || (seen.pod(member.address()).isPresent()
                         && seen.lineage().continuity().openBreak().isPresent())
-                || (Lineage.isFounder(member.id(), seen)
+                || (Lineage.isFounder(member.id(), seen.hosts())
                         && (AbsentHostCures.isUnreachable(member.address(), seen) || isFoundedAgain(seen)));
     }
 
@@ -57,9 +59,9 @@ public final class RebootstrappedCluster {
     /// A cluster serves only once a majority of its founders runs. If their logs are younger than a snapshot, they
     /// have begun again.
     private static Optional<List<Address>> findFoundersAfter(Snapshot snapshot, ClusterState seen) {
-        var voters = seen.voterHosts();
+        var voters = TrustedMemberList.voterHosts(seen);
         return Optional.of(voters.stream()
-                        .filter(host -> Lineage.isFoundedAfter(snapshot.at(), host, seen))
+                        .filter(host -> seen.isFoundedAfter(snapshot.at(), host))
                         .toList())
                 .filter(founders -> 2 * founders.size() > voters.size());
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.data;
 
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -16,10 +17,10 @@ public final class UnfinishedRestoreCause implements HostCause {
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         var at = host.address();
-        var isForeign = host.seen().holdsForeignRestore(at);
+        var isForeign = new RestoredData(host.seen()).holdsForeignRestore(at);
         var cannotVote = host.findDataDefect().equals(Optional.of(StartSafety.Defect.EMPTY))
                 && !ForeignDataCause.hasDataOfAnotherCluster(host);
-        if (!host.isMember() || !host.seen().holdsUnusedRestore(at) || !(isForeign || cannotVote)) {
+        if (!host.isMember() || !new RestoredData(host.seen()).holdsUnusedRestore(at) || !(isForeign || cannotVote)) {
             return Optional.empty();
         }
         var revision = host.seen().database(at).orElseThrow().revision();

@@ -8,12 +8,15 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
@@ -43,7 +46,8 @@ public final class AbsentHostCures {
     /// or overwrite the data are stopped first.
     public static List<Cure> adviseBringBack(List<Address> hosts, ClusterState seen) {
         var cures = new ArrayList<Cure>();
-        for (var host : seen.voterHosts().stream().distinct().sorted().toList()) {
+        for (var host :
+                TrustedMemberList.voterHosts(seen).stream().distinct().sorted().toList()) {
             var unit = seen.unit(host).orElse(null);
             if (unit != null && !unit.stopped() && hasLostWrites(host, seen)) {
                 var words = "Stop etcd on " + host + " before you bring back " + Amounts.list(hosts)
@@ -63,13 +67,13 @@ public final class AbsentHostCures {
 
     /// Whether these hosts need no other member for a quorum, whatever is left on their disks.
     private static boolean areMajority(List<Address> hosts, ClusterState seen) {
-        var voters = seen.voterHosts();
+        var voters = TrustedMemberList.voterHosts(seen);
         return hosts.size() > 1 && 2 * voters.stream().filter(hosts::contains).count() > voters.size();
     }
 
     /// Beside a quorum that has all data, a member without data outvotes nobody.
     private static boolean hasLostWrites(Address host, ClusterState seen) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear -> new Copies(seen, clear).lost().isPresent();
             case ClusterHealth.NoQuorum _ ->
                 seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
@@ -86,7 +90,7 @@ public final class AbsentHostCures {
     private static boolean isAfterBreak(Address host, ClusterState seen) {
         return seen.lineage().continuity() instanceof Continuity.Broken
                 && Copy.on(host, seen)
-                        .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
+                        .filter(copy -> copy.timeline() == HistoryBreak.Timeline.LOST)
                         .isEmpty();
     }
 
@@ -94,7 +98,7 @@ public final class AbsentHostCures {
     /// another address.
     public static List<Cure> advise(Address host, ClusterState seen) {
         var back = adviseBringBack(List.of(host), seen);
-        if (seen.health() instanceof ClusterHealth.Clear clear
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 && clear.members().stream()
                         .anyMatch(member -> member.address().equals(host) && isGone(member, clear, seen))) {
             return List.of(
@@ -136,7 +140,8 @@ public final class AbsentHostCures {
         return seen.host(host).orElse(null) instanceof HostView.Unreached gone
                 && (gone.obstacle() == HostView.Obstacle.TIMEOUT
                         || gone.obstacle() == HostView.Obstacle.UNREACHABLE
-                        || (gone.obstacle() == HostView.Obstacle.RETIRED && !seen.isGoneForGood(host)))
+                        || (gone.obstacle() == HostView.Obstacle.RETIRED
+                                && !new RetiredHosts(seen).isGoneForGood(host)))
                 && !isAnswering(host, seen);
     }
 }

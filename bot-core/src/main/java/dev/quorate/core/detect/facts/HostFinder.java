@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ public final class HostFinder {
                 host.pod().flatMap(PodFacts::status).flatMap(PodFacts.Status::node));
         var wal = host.wal();
         return names.flatMap(Optional::stream).anyMatch(word::equalsIgnoreCase)
-                || (id.isPresent() && id.equals(wal.map(HostView.WalIdentity::member)));
+                || (id.isPresent() && id.equals(wal.map(WalIdentity::member)));
     }
 
     public static Stream<Address> knownHosts(ClusterState seen) {
@@ -65,7 +66,7 @@ public final class HostFinder {
 
     /// Without a quorum, these are the lists of all members that answer.
     public static Stream<Member> listedMembers(ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             return clear.members().stream();
         }
         return seen.answered().stream().flatMap(view -> seen.addLabels(view.listedMembers()).stream());

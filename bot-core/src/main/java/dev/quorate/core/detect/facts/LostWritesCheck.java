@@ -13,7 +13,7 @@ public final class LostWritesCheck {
     private LostWritesCheck() {}
 
     public static Verdict judge(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return Verdict.unchecked("I see no quorum");
         }
         var copies = new Copies(seen, health);

@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Clue;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Reached view, StartLog lastStart) {
 
     public static Stream<ObservedHost> all(ClusterState seen) {
-        var health = seen.health();
+        var health = ClusterHealth.of(seen);
         return seen.hosts().stream()
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
@@ -42,7 +43,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
 
     public static Optional<ObservedHost> at(Address host, ClusterState seen) {
         return seen.host(host).orElse(null) instanceof HostView.Reached view
-                ? Optional.of(new ObservedHost(seen, seen.health(), view, StartLog.ofLastStart(view, seen)))
+                ? Optional.of(new ObservedHost(seen, ClusterHealth.of(seen), view, StartLog.ofLastStart(view, seen)))
                 : Optional.empty();
     }
 
@@ -164,7 +165,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
 
     /// Whether etcd should run here. If no member list is known, the configuration counts.
     public boolean isMember() {
-        var members = seen.lastMemberList();
+        var members = TrustedMemberList.of(seen).members();
         return members.isEmpty()
                 ? endpoints().findAny().isPresent()
                 : members.stream().anyMatch(member -> member.isAt(address()));

@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
@@ -34,7 +35,7 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     private static final Duration TIME_TO_LISTEN = Duration.ofSeconds(3);
 
     public static List<ObservedMember> all(ClusterState seen) {
-        var health = seen.health();
+        var health = ClusterHealth.of(seen);
         return seen.endpoints().stream()
                 .map(view -> new ObservedMember(seen, health, view))
                 .toList();
@@ -123,7 +124,7 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     public List<Member> memberList() {
         return switch (health) {
             case ClusterHealth.Clear clear -> clear.members();
-            case ClusterHealth.NoQuorum _ -> seen.lastMemberList();
+            case ClusterHealth.NoQuorum _ -> TrustedMemberList.of(seen).members();
             case ClusterHealth.Blind _ -> List.of();
         };
     }

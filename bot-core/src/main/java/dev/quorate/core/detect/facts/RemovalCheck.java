@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents.Followers;
 import dev.quorate.core.cluster.EndpointView;
@@ -72,7 +72,8 @@ public record RemovalCheck(ClusterState seen, ClusterHealth.Clear health, Member
         if (isFrozen || !replicates.orElse(true)) {
             return false;
         }
-        return BlockedMember.hasActivePeers(seen.exam(), member)
+        return seen.exam()
+                .hasActivePeers(member)
                 .orElseGet(() -> observed()
                         .filter(one -> one.hasUnit(HostView.UnitFacts::running))
                         .filter(one ->
@@ -111,7 +112,7 @@ public record RemovalCheck(ClusterState seen, ClusterHealth.Clear health, Member
 
     /// Such an entry keeps the cluster's version at 3.5, so the members can usually go back without an outage.
     public Remedy adviseNewList() {
-        var canGoBack = seen.clusterVersion().filter(version -> !version.isAtLeast(3, 6, 0));
+        var canGoBack = ClusterVersion.of(seen).filter(version -> !version.isAtLeast(3, 6, 0));
         return Remedy.byHand("The entry has no vote, so nothing is urgent. "
                 + (canGoBack.isPresent()
                         ? "Install the newest etcd 3.5 on every member again. From 3.5.26 on, etcd corrects the list"

@@ -50,7 +50,7 @@ public record SettingEdit(String words, List<Spot> spots) {
 
     /// Returns the edit and the restart that makes a running etcd use it.
     public Cure toCureWithRestart(HostSupervisor supervisor, StopAdvice stop) {
-        var cure = supervisor.adviseApplying("On " + stop.host() + ", " + describe() + ".", stop);
+        var cure = stop.adviseApplying("On " + stop.host() + ", " + describe() + ".", supervisor);
         var lines = cure.lines().stream().filter(line -> needsReload() || !line.equals(UnitCommands.RELOAD));
         return new Cure.ByHand(cure.words(), lines.toList());
     }

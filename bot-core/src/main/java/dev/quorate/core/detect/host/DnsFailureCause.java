@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.HostCause;
@@ -100,7 +101,7 @@ public final class DnsFailureCause implements HostCause {
             host.unit().filter(HostView.UnitFacts::running).ifPresent(unit -> {
                 names.add(host.address().value());
                 UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").forEach(url -> names.add(url.host()));
-                seen.lastMemberList().stream()
+                TrustedMemberList.of(seen).members().stream()
                         .filter(member -> member.isAt(host.address()))
                         .forEach(member -> member.peerUrls().forEach(url -> names.add(url.host())));
             });

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostLookups;
@@ -237,8 +238,7 @@ public record LoggedFaultCheck(ObservedHost host) {
     }
 
     private boolean meetsClusterVersion() {
-        return host.seen()
-                .clusterVersion()
+        return ClusterVersion.of(host.seen())
                 .flatMap(needed -> host.etcdVersion().filter(installed -> installed.compareTo(needed) >= 0))
                 .isPresent();
     }

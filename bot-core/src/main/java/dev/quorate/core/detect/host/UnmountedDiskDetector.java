@@ -21,7 +21,7 @@ public final class UnmountedDiskDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         var beside = BesideDisk.in(seen, health);

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
@@ -48,11 +49,11 @@ public final class UnreachableHostDetector implements Detector {
     }
 
     private static boolean isMember(Address host, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             return clear.members().stream()
                     .anyMatch(member -> member.isAt(host) && !new RemovalCheck(seen, clear, member).isUnknownToRaft());
         }
-        var members = seen.lastMemberList();
+        var members = TrustedMemberList.of(seen).members();
         return members.isEmpty() || members.stream().anyMatch(member -> member.isAt(host));
     }
 
@@ -76,10 +77,10 @@ public final class UnreachableHostDetector implements Detector {
                 ? "The host may be down, or the network between it and me may be broken."
                 : "Another member cannot reach it either.";
         var willCatchUp = seen.lineage().continuity().openBreak().isEmpty()
-                && seen.health() instanceof ClusterHealth.Clear
+                && ClusterHealth.of(seen) instanceof ClusterHealth.Clear
                 && seen.exam().underWay().isEmpty();
         return CODE.on(at, at + " cannot be reached: neither SSH nor etcd answers there.")
-                .as(seen.health() instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)
+                .as(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)
                 .shownBy(
                         Clue.read(seen.at(), "SSH: " + host.why() + "."),
                         Clue.read(seen.at(), "etcd: " + silent.why() + "."))

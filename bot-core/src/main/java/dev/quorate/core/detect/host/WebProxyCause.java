@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.NoProxyList;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.HostCause;
@@ -102,7 +103,7 @@ public final class WebProxyCause implements HostCause {
         var exempt = NoProxyList.parse(findVariable(unit, "NO_PROXY")
                 .map(name -> unit.startEnvironment().getOrDefault(name, ""))
                 .orElse(""));
-        var listed = host.seen().lastMemberList().stream()
+        var listed = TrustedMemberList.of(host.seen()).members().stream()
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
         var founders = Stream.of(unit.setting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1))

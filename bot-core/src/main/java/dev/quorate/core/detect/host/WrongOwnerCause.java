@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -53,7 +54,7 @@ public final class WrongOwnerCause implements HostCause {
                 && (!host.isMember()
                         || !host.hasWal()
                         || MisplacedWalCause.hasOldWal(host)
-                        || (host.quorum().isEmpty() && host.seen().holdsUnusedRestore(host.address()))
+                        || (host.quorum().isEmpty() && new RestoredData(host.seen()).holdsUnusedRestore(host.address()))
                         || JoinAdvice.at(host.address(), host.seen()).isPresent());
     }
 

@@ -30,7 +30,7 @@ public final class FarLeaderDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         // A member that stalls answers its peers late too.

@@ -7,6 +7,9 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataTrail;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.cluster.RetiredHosts;
+import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.facts.ClientRestarts;
@@ -38,7 +41,7 @@ public final class DataLossDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var found = new ArrayList<Finding>();
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
             copies.lost().ifPresent(then -> found.add(new LostDataFinding(Survey.of(seen), copies, then).build()));
@@ -53,7 +56,8 @@ public final class DataLossDetector implements Detector {
             }
             for (var view : seen.hosts()) {
                 var host = view.address();
-                if (seen.holdsOutdatedLog(host) && clear.members().stream().anyMatch(member -> member.isAt(host))) {
+                if (new RestoredData(seen).holdsOutdatedLog(host)
+                        && clear.members().stream().anyMatch(member -> member.isAt(host))) {
                     found.add(DATA_BEFORE_RESTORE
                             .on(host, host + " holds data from before a restore and cannot rejoin.")
                             .curedBy(new Cure.Command(
@@ -101,7 +105,8 @@ public final class DataLossDetector implements Detector {
         var finding = DATA_AHEAD
                 .on(host, host + " has data that the cluster lacks.")
                 .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
-        if (copies.seen().isRetiredByPlan(host) && copies.lost().isEmpty()) {
+        if (new RetiredHosts(copies.seen()).isRetiredByPlan(host)
+                && copies.lost().isEmpty()) {
             return finding.meaning("A plan has taken " + host + " out of the cluster, which has gone on without these"
                             + " writes. Copy out the keys that you need. A recovery from there would lose the"
                             + " cluster's own writes.")
@@ -131,7 +136,7 @@ public final class DataLossDetector implements Detector {
     private static List<Cure> adviseSetAside(Address host, Copies copies) {
         var seen = copies.seen();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
-        var rejoin = isMember ? BotCommand.replace(host) : BotCommand.add(host, seen);
+        var rejoin = isMember ? BotCommand.replace(host) : Spares.commandToAdd(host, seen);
         var cures = new ArrayList<>(DataMove.advise("", host, seen, "second"));
         cures.add(new Cure.Command("Then let the host rejoin with the cluster's data.", rejoin));
         return cures;

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.StorageCures;
@@ -48,7 +49,7 @@ record FolderAdvice(ClusterState seen, List<Candidate> candidates) {
     private List<Cure> adviseEdit(Address host, String lead) {
         var restart = " Then let etcd start again. It will lack what clients have written since the loss.";
         var cures = new ArrayList<Cure>();
-        if (seen.voterHosts().size() == 1) {
+        if (TrustedMemberList.voterHosts(seen).size() == 1) {
             cures.add(new Cure.ByHand(lead + describeEdit(host) + restart));
         } else if (seen.unit(host).isEmpty()) {
             var all = candidates.stream().map(Candidate::describeDirectory).toList();

@@ -27,7 +27,7 @@ public final class InconsistencyDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
         var comparison = DataComparison.of(seen, clear);

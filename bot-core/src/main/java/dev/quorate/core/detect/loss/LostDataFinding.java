@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate;
@@ -110,7 +111,7 @@ record LostDataFinding(Survey survey, Copies copies, Sighting then) {
             return "To find the missing data, look at " + String.join(", ", kept) + ".";
         }
         return "I know of no snapshot with newer data."
-                + seen().catalog()
+                + SnapshotCatalog.of(seen())
                         .undamaged()
                         .filter(snapshot -> !snapshot.at().isAfter(then.at()))
                         .findFirst()

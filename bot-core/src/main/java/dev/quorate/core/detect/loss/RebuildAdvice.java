@@ -11,8 +11,11 @@ import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.detect.data.DataMove;
@@ -67,7 +70,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     static List<Cure> adviseBesideQuorum(Survey survey) {
         var seen = survey.seen();
         var absent = new AbsentPodCures(seen);
-        var away = seen.voterHosts().stream()
+        var away = TrustedMemberList.voterHosts(seen).stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
         var cures = new RebuildAdvice(survey, away.isEmpty() && absent.pods().isEmpty()).cures();
@@ -154,7 +157,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                         ? ". Its data may be outdated, but I could read no newer copy. Writes that its data lacks"
                         : ", which has the newest intact data that I could read. Writes that never reached " + host)
                 + " will be lost."
-                + (seen().holdsDataFromBeforeRestore(host)
+                + (new RestoredData(seen()).holdsDataFromBeforeRestore(host)
                         ? " That data is from before the last restore, so this undoes the restore."
                         : "");
     }
@@ -298,7 +301,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
                         : ", which is newer than any member or snapshot.");
         var recovery = commands().recover(aside);
         var loss = " Writes that are not in it will be lost.";
-        var joins = seen().isRetired(host) ? " " + host + " is no member now, and becomes one." : "";
+        var joins = new RetiredHosts(seen()).isRetired(host) ? " " + host + " is no member now, and becomes one." : "";
         return List.of(RebuildCommands.offer(why + " Rebuild the cluster from it." + joins + loss, recovery));
     }
 
@@ -399,7 +402,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
     }
 
     private boolean isServing() {
-        return seen().health() instanceof ClusterHealth.Clear;
+        return ClusterHealth.of(seen()) instanceof ClusterHealth.Clear;
     }
 
     private RebuildCommands commands() {

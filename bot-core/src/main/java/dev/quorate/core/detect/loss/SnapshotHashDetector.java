@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -26,11 +27,11 @@ public final class SnapshotHashDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)
                 || clear.voters().size() == 1) {
             return List.of();
         }
-        return seen.catalog().all().stream()
+        return SnapshotCatalog.of(seen).all().stream()
                 .filter(one -> one.provenance().cluster().equals(Optional.of(clear.id())))
                 .filter(one -> one.provenance().agreement().stream().anyMatch(SnapshotHashDetector::isConclusive))
                 .findFirst()

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.RetiredHosts;
 import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Stray;
@@ -35,7 +36,7 @@ public final class SplitClusterDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear) {
             return List.of();
         }
         return SplitBrain.detect(seen)
@@ -125,7 +126,7 @@ public final class SplitClusterDetector implements Detector {
         var finding = SPLIT.inCluster("The hosts form " + split.sides().size() + " different clusters.")
                 .shownBy(describeSides(split, seen));
         var retired = seen.answered().stream()
-                .filter(view -> seen.isRetiredByPlan(seen.nameOf(view)))
+                .filter(view -> new RetiredHosts(seen).isRetiredByPlan(seen.nameOf(view)))
                 .toList();
         // If the members have founded a new cluster, the retired hosts may have the best data.
         var haveMembersOwnId = seen.answered().stream()
@@ -222,7 +223,7 @@ public final class SplitClusterDetector implements Detector {
 
     /// To keep the data of a majority takes no outage. Only a recovery or `accept data loss` ends a break, though.
     private static BotCommand commandToKeep(SplitBrain.Side side, ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear health
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && DataComparison.of(seen, health) instanceof DataComparison.Different different
                 && different.odd().size() == 1
                 && health.downVoters().isEmpty()

@@ -37,7 +37,7 @@ public final class ClientUrlDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
         var urls = new AdvertisedClientUrls(seen);

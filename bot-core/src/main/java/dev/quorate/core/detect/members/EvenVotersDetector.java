@@ -23,7 +23,7 @@ public final class EvenVotersDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)
                 || clear.voters().size() % 2 != 0
                 || clear.healthyVoters().size() < clear.members().size()) {
             return List.of();

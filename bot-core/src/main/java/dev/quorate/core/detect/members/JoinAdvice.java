@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.UnstartedMember;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
@@ -75,7 +76,7 @@ public record JoinAdvice(UnstartedMember unstarted) {
         var given = Stream.of(unit.setting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1))
                 .flatMap(seat -> Url.parse(seat.substring(seat.indexOf('=') + 1).strip()).stream())
                 .collect(Collectors.toSet());
-        var listed = unstarted.rest().lastMemberList().stream()
+        var listed = TrustedMemberList.of(unstarted.rest()).members().stream()
                 .flatMap(member -> member.peerUrls().stream())
                 .collect(Collectors.toSet());
         if (!given.equals(listed)) {

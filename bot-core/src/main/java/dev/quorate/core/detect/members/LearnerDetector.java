@@ -28,7 +28,7 @@ public final class LearnerDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 ? clear.learners().stream()
                         // Its repair has to go on first, and has its own finding.
                         .filter(learner -> seen.pod(learner.address())

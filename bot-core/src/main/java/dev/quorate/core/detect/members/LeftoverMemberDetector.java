@@ -33,7 +33,7 @@ public final class LeftoverMemberDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
         return clear.members().stream()
@@ -80,7 +80,7 @@ public final class LeftoverMemberDetector implements Detector {
             return Optional.empty();
         }
         var remove = BotCommand.remove(at);
-        if (!StaticPod.isOnAnyHost(seen)) {
+        if (!StaticPod.isOnAnyHost(seen.hosts())) {
             var words = "If the host was cleaned or reinstalled on purpose, remove the entry. Its disk is not"
                     + " touched:";
             return Optional.of(toFinding(member, clear, "etcd is not installed there any more")

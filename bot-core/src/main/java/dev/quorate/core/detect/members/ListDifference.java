@@ -19,7 +19,7 @@ import java.util.Optional;
 /// - `health`: derived from `alike`
 public record ListDifference(ClusterState seen, ClusterState alike, ClusterHealth.Clear health) {
     public static Optional<ListDifference> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Blind)
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Blind)
                 || SplitBrain.detect(seen).isPresent()) {
             return Optional.empty();
         }
@@ -30,7 +30,7 @@ public record ListDifference(ClusterState seen, ClusterState alike, ClusterHealt
                 .map(list -> seen.withEndpoints(seen.endpoints().stream()
                         .map(view -> replaceList(view, list))
                         .toList()))
-                .flatMap(alike -> alike.health() instanceof ClusterHealth.Clear health
+                .flatMap(alike -> ClusterHealth.of(alike) instanceof ClusterHealth.Clear health
                         ? Optional.of(new ListDifference(seen, alike, health))
                         : Optional.empty());
     }

@@ -2,7 +2,6 @@ package dev.quorate.core.detect.members;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
@@ -25,7 +24,7 @@ public final class MissingMembersDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
         var voters = clear.voters();
@@ -74,7 +73,7 @@ public final class MissingMembersDetector implements Detector {
         var otherwise = Spares.in(seen).stream()
                 .findFirst()
                 .<Cure>map(spare -> new Cure.Command(
-                        "Add the spare host " + spare + " as a new member.", BotCommand.add(spare, seen)))
+                        "Add the spare host " + spare + " as a new member.", Spares.commandToAdd(spare, seen)))
                 .orElse(new Cure.ByHand("Prepare other hosts, and ask `add member` for each."));
         var ready = outside.stream().filter(host -> seen.unit(host).isPresent()).toList();
         if (ready.isEmpty()) {
@@ -86,6 +85,6 @@ public final class MissingMembersDetector implements Detector {
         var words = ready.size() == 1
                 ? "Add " + ready.getFirst() + " to the cluster again:"
                 : "Add the missing members again. They join one at a time:";
-        return List.of(new Cure.Command(words, BotCommand.add(ready, seen)));
+        return List.of(new Cure.Command(words, Spares.commandToAdd(ready, seen)));
     }
 }

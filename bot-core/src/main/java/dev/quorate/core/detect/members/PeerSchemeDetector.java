@@ -4,12 +4,12 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
@@ -116,7 +116,7 @@ public final class PeerSchemeDetector implements Detector {
     }
 
     private static Optional<MemberId> findMemberId(ObservedMember member) {
-        return member.id().or(() -> member.seen().wal(member.host()).map(HostView.WalIdentity::member));
+        return member.id().or(() -> member.seen().wal(member.host()).map(WalIdentity::member));
     }
 
     private static Finding toFinding(Mismatch one, List<Mismatch> all) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.finding.Clue;
@@ -24,7 +25,7 @@ public final class PeerUrlDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear ->
                 clear.voters().stream()
                         .flatMap(member -> Whereabouts.of(seen, clear.id(), member).stream())
@@ -53,7 +54,8 @@ public final class PeerUrlDetector implements Detector {
         var listed = found.member().peerUrls().getFirst();
         var fix = new Cure.Command("When the quorum is back, correct the member list:", BotCommand.fixPeerUrl(at));
         return found.peerUrl()
-                .filter(real -> found.isMisaddressed() && seen.lastMemberList().size() > 1)
+                .filter(real -> found.isMisaddressed()
+                        && TrustedMemberList.of(seen).members().size() > 1)
                 .filter(real -> !real.host().equals(listed.host()) || real.port() != listed.port())
                 .map(_ -> describeMismatch(at, found, "The last known member list", seen)
                         .meaning("Other members cannot connect to it, and the list cannot be changed without a quorum."

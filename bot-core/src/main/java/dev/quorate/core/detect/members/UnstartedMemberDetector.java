@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataPresence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate;
@@ -31,7 +31,7 @@ public final class UnstartedMemberDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return switch (seen.health()) {
+        return switch (ClusterHealth.of(seen)) {
             case ClusterHealth.Clear clear ->
                 findUnstarted(clear.members(), seen)
                         .map(member -> findingWithQuorum(member, clear, seen))
@@ -81,7 +81,7 @@ public final class UnstartedMemberDetector implements Detector {
     }
 
     private static List<Finding> detectWithoutQuorum(ClusterState seen) {
-        var listed = seen.lastMemberList();
+        var listed = TrustedMemberList.of(seen).members();
         // A list that was read from a disk has no names, so it does not tell who has started.
         if (listed.stream().noneMatch(Member::started)) {
             return List.of();
@@ -147,7 +147,7 @@ public final class UnstartedMemberDetector implements Detector {
     /// A restore gives a member its data before its first start. It then only has to be started.
     private static boolean hasOwnWal(Member member, ClusterState seen) {
         return seen.data(member.address())
-                .filter(data -> DataPresence.of(data).hasData())
+                .filter(data -> data.presence().hasData())
                 .flatMap(HostView.DataDirectory::wal)
                 .filter(log -> log.member().equals(member.id()))
                 .isPresent();

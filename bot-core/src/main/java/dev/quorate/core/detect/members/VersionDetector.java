@@ -66,7 +66,7 @@ public final class VersionDetector implements Detector {
 
     private static boolean explainsSymptoms(VersionEffect effect, ClusterState seen) {
         if (effect == VersionEffect.CRASH_PARTS_DATA) {
-            return seen.health() instanceof ClusterHealth.Clear clear
+            return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                     && (clear.isCorrupt() || DataComparison.of(seen, clear) instanceof DataComparison.Different);
         }
         return effect == VersionEffect.RESTART_PANICS

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -45,7 +46,7 @@ public final class AddedPodsDetector implements Detector {
         var cures = List.of(hold(added, pod), takeBack(added, pod));
         var configure = PodWork.CONFIGURE_BOT.advise(
                 "Add them to `endpoints` in my configuration and to my Role, and restart me.");
-        var isCertain = !pod.seen().lastMemberList().isEmpty();
+        var isCertain = !TrustedMemberList.of(pod.seen()).members().isEmpty();
         var finding = CODE.inCluster("The StatefulSet has " + set.replicas() + " replicas, but " + names
                         + (isCertain ? " are not members." : " are not in my configuration."))
                 .meaning("New pods can start an empty cluster of their own, and a Service sends clients to it. What"
@@ -63,7 +64,7 @@ public final class AddedPodsDetector implements Detector {
     private static boolean isKnown(String name, ObservedPod any) {
         var address = new PodAddress(name, any.set().service(), any.template(), List.of());
         return any.seen().addresses().stream().anyMatch(host -> address.isOwnName(host.value()))
-                || any.seen().lastMemberList().stream()
+                || TrustedMemberList.of(any.seen()).members().stream()
                         .anyMatch(member -> member.name().equals(name) || address.isOwnName(member.where()));
     }
 

@@ -4,10 +4,12 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.data.ForeignDataCause;
 import dev.quorate.core.finding.Cure;
 import java.util.Comparator;
@@ -74,7 +76,7 @@ public record EmptyPodHolds(ClusterState seen) {
     /// data.
     private List<ObservedPod> listEmptyPods() {
         var pods = ObservedPod.all(seen).filter(DownPodDetector::isMeantToRun).toList();
-        if (!(seen.health() instanceof ClusterHealth.Clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear)) {
             return pods.stream()
                     .filter(pod -> pod.isReportedEmpty()
                             || pod.isLosingClaim()
@@ -91,9 +93,9 @@ public record EmptyPodHolds(ClusterState seen) {
     }
 
     private boolean canUndoLoss() {
-        return seen.catalog()
+        return SnapshotCatalog.of(seen)
                 .undamaged()
-                .anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == Copy.Timeline.LOST);
+                .anyMatch(one -> Copy.of(one, seen.lineage()).timeline() == HistoryBreak.Timeline.LOST);
     }
 
     /// A pod that runs under a removed id counts as empty. On an empty volume, etcd takes the id of a founder, which an

@@ -18,7 +18,7 @@ public record NewStatefulSet(ClusterState seen) {
                     + " that file, and then point the clients at the new Service.";
 
     public Cure advise() {
-        var hasAllData = seen.health() instanceof ClusterHealth.Clear health
+        var hasAllData = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 && new Copies(seen, health).lost().isEmpty();
         return PodWork.MOVE_TO_NEW_SET.advise(
                 hasAllData

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.WipedDataCause;
@@ -138,14 +139,14 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// Whether the cluster has lost data, and this pod has taken part in it since, without that data.
     public boolean hasServedSinceLoss() {
         return Copy.on(host.address(), seen())
-                .map(copy -> copy.timeline() == Copy.Timeline.CURRENT)
+                .map(copy -> copy.timeline() == HistoryBreak.Timeline.CURRENT)
                 .or(() -> seen().lineage().continuity().openBreak().map(this::hasServedSince))
                 .orElse(false);
     }
 
     /// While no member answers, its id is unknown, and only its log tells.
     private boolean hasServedSince(HistoryBreak loss) {
-        return seen().lastMemberList().stream()
+        return TrustedMemberList.of(seen()).members().stream()
                 .filter(member -> member.isAt(host.address()))
                 .findFirst()
                 .map(member ->

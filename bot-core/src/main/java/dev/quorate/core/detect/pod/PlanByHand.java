@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.plan.Action;
@@ -90,7 +92,8 @@ public record PlanByHand(Plan plan, ClusterState seen) {
             return Optional.of("etcd's image or paths have unusual characters");
         }
         return plan.survivor()
-                .filter(host -> seen.lastMemberList().stream().anyMatch(one -> one.isAt(host) && one.learner()))
+                .filter(host ->
+                        TrustedMemberList.of(seen).members().stream().anyMatch(one -> one.isAt(host) && one.learner()))
                 .map(host -> host + " is a learner, which cannot start a cluster");
     }
 
@@ -141,11 +144,11 @@ public record PlanByHand(Plan plan, ClusterState seen) {
     private Optional<Snapshot> findSnapshot() {
         return plan.actions(Action.SendSnapshot.class)
                 .findFirst()
-                .flatMap(send -> seen.catalog().all().stream()
+                .flatMap(send -> SnapshotCatalog.of(seen).all().stream()
                         .filter(one -> one.path().equals(send.fileName()))
                         .findFirst())
                 .filter(file -> file.isReplayed() || !plan.remarks().has(Remark.Kind.MOMENT))
-                .filter(seen.catalog()::isOnDisk);
+                .filter(SnapshotCatalog.of(seen)::isOnDisk);
     }
 
     private Stream<ObservedPod> listPods() {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,11 @@ public record PodAddress(String pod, String service, PodTemplate template, List<
     }
 
     public static PodAddress of(PodFacts pod, ClusterState seen) {
-        return new PodAddress(pod.name(), pod.set().service(), pod.template(), seen.lastMemberList());
+        return new PodAddress(
+                pod.name(),
+                pod.set().service(),
+                pod.template(),
+                TrustedMemberList.of(seen).members());
     }
 
     /// Returns the pod's peer URLs that the other pods can resolve, the best first.

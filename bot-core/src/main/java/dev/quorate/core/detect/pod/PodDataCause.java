@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.cluster.RestoredData;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.data.ForeignDataCause;
@@ -183,7 +184,8 @@ final class PodDataCause implements PodCause {
         var unexplained =
                 held.stream().filter(one -> detectDataFault(one).isEmpty()).count();
         return held.size() >= pod.set().replicas()
-                || pod.seen().holdsDataFromBeforeRestore(pod.host().address())
+                || new RestoredData(pod.seen())
+                        .holdsDataFromBeforeRestore(pod.host().address())
                 || pod.seen().lineage().continuity().openBreak().isPresent()
                 || 2 * unexplained > pod.set().replicas();
     }

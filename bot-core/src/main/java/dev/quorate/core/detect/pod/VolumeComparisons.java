@@ -52,7 +52,9 @@ record VolumeComparisons(Plan plan, ClusterState seen, KubectlScript script) {
     private Data findServed() {
         return new Data(
                 "the running cluster",
-                seen.health() instanceof ClusterHealth.Clear health ? Long.toString(health.revision()) : "unknown");
+                ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
+                        ? Long.toString(health.revision())
+                        : "unknown");
     }
 
     private void compareAll(List<Address> others, Address kept) {

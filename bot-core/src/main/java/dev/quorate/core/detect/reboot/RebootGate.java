@@ -48,7 +48,7 @@ public final class RebootGate {
         var reasons = new ArrayList<RebootReason>();
         seen.exam().runs().forEach(run -> reasons.add(new RebootReason.OpenPlan(run)));
         reasons.addAll(
-                switch (seen.health()) {
+                switch (ClusterHealth.of(seen)) {
                     case ClusterHealth.Clear health -> new RebootGate(host, seen, health).judgeWithQuorum();
                     case ClusterHealth.NoQuorum _ ->
                         List.of(isQuorumSeenLost(seen) ? Plain.NO_QUORUM : Plain.CANNOT_SEE);

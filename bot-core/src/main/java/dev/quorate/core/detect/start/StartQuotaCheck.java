@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StartTrial.Lack;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -54,7 +55,7 @@ record StartQuotaCheck(ObservedHost host) {
     /// A member that already runs with a full database raises the alarm as soon as any start brings the quorum back.
     static Optional<String> warnOfFullMember(StartRequest start, ClusterState seen) {
         var rejoins = start.kind() == StartRequest.Kind.REJOIN || start.kind() == StartRequest.Kind.RECOVER;
-        if (!rejoins || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+        if (!rejoins || !(ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum)) {
             return Optional.empty();
         }
         return ObservedHost.all(seen)
@@ -116,7 +117,7 @@ record StartQuotaCheck(ObservedHost host) {
 
     /// All members hold the same database. Naming them at once saves a refusal for each.
     private String adviseRaiseOnAllMembers(long bytes, StartRequest start) {
-        var voters = host.seen().voterHosts();
+        var voters = TrustedMemberList.voterHosts(host.seen());
         var others = ObservedHost.all(host.seen())
                 .filter(other ->
                         voters.contains(other.address()) && !other.address().equals(host.address()))

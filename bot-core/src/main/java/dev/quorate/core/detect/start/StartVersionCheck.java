@@ -3,6 +3,7 @@ package dev.quorate.core.detect.start;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.ClusterVersion;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
@@ -13,6 +14,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
 import java.util.List;
@@ -31,7 +33,7 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
         if (start.kind() == StartRequest.Kind.RESTORED) {
             return judgeRestore();
         }
-        var stored = storedVersion(start.host()).or(seen::clusterVersion);
+        var stored = storedVersion(start.host()).or(() -> ClusterVersion.of(seen));
         var running = otherMemberHosts()
                 .flatMap(host -> runningVersion(host).stream())
                 .toList();
@@ -77,7 +79,7 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
     private StartVerdict judgeRestore() {
         var isPlanning = start.pending().changed().contains(start.host());
         var before = isPlanning
-                ? seen.clusterVersion()
+                ? ClusterVersion.of(seen)
                         .or(() -> seen.answered().stream()
                                 .map(view -> view.status().version())
                                 .min(Version::compareTo))
@@ -132,8 +134,9 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
 
     /// Returns the hosts of the other members. A learner counts where a quorum lists it, or while it answers.
     private Stream<Address> otherMemberHosts() {
-        var voters = seen.voterHosts();
-        var members = seen.health() instanceof ClusterHealth.Clear health ? health.members() : List.<Member>of();
+        var voters = TrustedMemberList.voterHosts(seen);
+        var members =
+                ClusterHealth.of(seen) instanceof ClusterHealth.Clear health ? health.members() : List.<Member>of();
         return seen.endpoints().stream()
                 .filter(view -> view instanceof EndpointView.Answered
                         || voters.contains(seen.nameOf(view))

@@ -8,10 +8,16 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataPresence;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.cluster.RetiredHosts;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.WalIdentity;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.data.ForeignDataCause;
@@ -32,7 +38,7 @@ import java.util.stream.Stream;
 record CandidateLister(ClusterState seen) {
 
     Optional<Candidate> findServing() {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
         var copy = Copy.of(health, seen);
@@ -42,7 +48,7 @@ record CandidateLister(ClusterState seen) {
     /// Among equals a voter comes first, and then the lower address, so the order of the hosts decides nothing.
     List<Candidate> listMembers() {
         var hosts = Stream.concat(
-                        seen.voterHosts().stream().sorted(),
+                        TrustedMemberList.voterHosts(seen).stream().sorted(),
                         seen.addresses().stream().sorted())
                 .distinct();
         var absent = new RebuildCommands(seen).absentHosts();
@@ -55,7 +61,7 @@ record CandidateLister(ClusterState seen) {
     private Candidate toMember(Address host, boolean isAbsent, boolean isOfSecondCluster) {
         var copy = Copy.on(host, seen);
         var condition = isAbsent ? Condition.UNREACHABLE : findCondition(host, copy);
-        var runsThoughRetired = seen.isRetiredByPlan(host) && !seen.isRetired(host);
+        var runsThoughRetired = new RetiredHosts(seen).isRetiredByPlan(host) && !new RetiredHosts(seen).isRetired(host);
         var history = isOfSecondCluster || runsThoughRetired ? History.SECOND_CLUSTER : findHistory(host, copy);
         return new Candidate(new Location.OnMember(host, findClusterId(host, copy)), copy, history, condition);
     }
@@ -63,10 +69,10 @@ record CandidateLister(ClusterState seen) {
     private Condition findCondition(Address host, Optional<Copy> copy) {
         var observed = ObservedHost.at(host, seen);
         var pod = ObservedPod.at(host, seen);
-        if (seen.isRetired(host)) {
+        if (new RetiredHosts(seen).isRetired(host)) {
             return Condition.RETIRED;
         }
-        if (seen.holdsForeignRestore(host)
+        if (new RestoredData(seen).holdsForeignRestore(host)
                 || observed.filter(MisplacedWalCause::hasOldWal).isPresent()) {
             return Condition.HALF_RESTORED;
         }
@@ -105,18 +111,18 @@ record CandidateLister(ClusterState seen) {
         return copy.isEmpty()
                 && (DataPresence.of(seen.lineage().reached(), seen.lineage().v2())
                                 .hasData()
-                        || seen.catalog().all().stream()
+                        || SnapshotCatalog.of(seen).all().stream()
                                 .anyMatch(snapshot -> DataPresence.ofDatabase(snapshot.revision())
                                         .hasData()));
     }
 
     private History findHistory(Address host, Optional<Copy> copy) {
         var lineage = seen.lineage();
-        if (seen.holdsForeignRestore(host)) {
+        if (new RestoredData(seen).holdsForeignRestore(host)) {
             return History.FOREIGN;
         }
-        var id = seen.wal(host).map(HostView.WalIdentity::cluster);
-        if (seen.holdsUnusedRestore(host)
+        var id = seen.wal(host).map(WalIdentity::cluster);
+        if (new RestoredData(seen).holdsUnusedRestore(host)
                 && id.filter(own -> lineage.knows(own) && !lineage.had().contains(own))
                         .isPresent()) {
             return History.ABORTED_RESTORE;
@@ -144,7 +150,7 @@ record CandidateLister(ClusterState seen) {
                 && ObservedPod.at(host, seen)
                         .filter(pod -> pod.canRunHelper() && !pod.isReportedEmpty())
                         .isPresent();
-        var known = seen.wal(host).map(HostView.WalIdentity::cluster).or(() -> copy.flatMap(Copy::cluster));
+        var known = seen.wal(host).map(WalIdentity::cluster).or(() -> copy.flatMap(Copy::cluster));
         if (known.isPresent() || !isUnreadVolume) {
             return known;
         }
@@ -158,7 +164,7 @@ record CandidateLister(ClusterState seen) {
     /// Returns the hosts that have founded a second cluster with the same id. A move to new disks looks like that too,
     /// so without a quorum the members must also reject each other.
     private List<Address> findSecondCluster() {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health) {
             var copies = new Copies(seen, health);
             return copies.unique().stream()
                     .filter(copies::hasFoundedSecondCluster)
@@ -203,7 +209,7 @@ record CandidateLister(ClusterState seen) {
             return false;
         }
         if (lineage.continuity().openBreak().isPresent()) {
-            return copy.timeline() == Copy.Timeline.LOST;
+            return copy.timeline() == HistoryBreak.Timeline.LOST;
         }
         // After a restore without a jump, only the history before it has gone as far as `reached`.
         return seen.before()
@@ -263,8 +269,8 @@ record CandidateLister(ClusterState seen) {
     boolean isShared(RestoreReach reach) {
         var open = seen.lineage().continuity().openBreak().orElse(null);
         return open != null
-                && reach.toCopy(seen.lineage()).timeline() == Copy.Timeline.UNKNOWN
-                && open.isShared(reach, seen);
+                && reach.toCopy(seen.lineage()).timeline() == HistoryBreak.Timeline.UNKNOWN
+                && reach.isSharedAfter(open, seen);
     }
 
     /// A revision from before the last loss was settled cannot be higher than one that the cluster has had since,

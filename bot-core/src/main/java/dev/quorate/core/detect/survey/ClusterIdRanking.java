@@ -41,7 +41,8 @@ record ClusterIdRanking(ClusterState seen, List<Candidate> members, Supplier<Lis
         if (theirs.contains(own)) {
             return false;
         }
-        if (seen.health() instanceof ClusterHealth.Clear health && health.id().equals(id)) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
+                && health.id().equals(id)) {
             var unique = new Copies(seen, health).unique();
             if (theirs.stream()
                     .anyMatch(one -> one.condition() == Condition.UNREAD

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.survey;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.survey.Candidate.History;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ public record MissingDataRestores(Survey survey) {
     /// Returns the restore of the data that was lost in a break of the history, if the snapshots show that too.
     public Optional<RestoreReach> findBeforeBreak() {
         var seen = survey.seen();
-        var catalog = seen.catalog();
+        var catalog = SnapshotCatalog.of(seen);
         var choice = Survey.chooseRestore(seen);
         var newest = catalog.all().stream().filter(one -> !one.isReplayed()).findFirst();
         var held = newest.filter(one -> !catalog.wasReplacedByRestore(one)).flatMap(catalog::findBeforeLoss);

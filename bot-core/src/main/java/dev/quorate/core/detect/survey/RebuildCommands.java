@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.TrustedMemberList;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -34,7 +35,7 @@ public record RebuildCommands(ClusterState seen) {
         return seen.facts(host)
                         .filter(facts -> facts.owner() instanceof HostView.Nobody)
                         .isPresent()
-                && seen.voterHosts().contains(host);
+                && TrustedMemberList.voterHosts(seen).contains(host);
     }
 
     public BotCommand recover(Address survivor) {

@@ -7,11 +7,13 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RestoreChoice;
 import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Candidate.Condition;
@@ -72,16 +74,16 @@ public final class Survey {
     public static Optional<Snapshot> findLatestFile(ClusterState seen) {
         var choice = chooseRestore(seen).filter(known -> known.afterLoss().isEmpty());
         return choice.map(known -> known.best().snapshot())
-                .filter(one -> seen.catalog().isOnDisk(one)
-                        && seen.catalog().findFlaw(one).isEmpty())
-                .or(seen::snapshot);
+                .filter(one -> SnapshotCatalog.of(seen).isOnDisk(one)
+                        && SnapshotCatalog.of(seen).findFlaw(one).isEmpty())
+                .or(() -> SnapshotCatalog.of(seen).latestToRestore());
     }
 
     /// The snapshot that a restore means by this name, or by `latest`.
     public static Optional<Snapshot> findFile(ClusterState seen, String word) {
         return word.equalsIgnoreCase("latest")
                 ? findLatestFile(seen)
-                : seen.catalog().findByName(word);
+                : SnapshotCatalog.of(seen).findByName(word);
     }
 
     public ClusterState seen() {
@@ -100,7 +102,7 @@ public final class Survey {
     }
 
     public WayOut wayOut() {
-        var way = seen.health() instanceof ClusterHealth.Clear health
+        var way = ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? besideQuorum(new Copies(seen, health))
                 : withoutQuorum();
         for (var backup : backups) {
@@ -165,7 +167,7 @@ public final class Survey {
     public boolean hasBetterCopyThan(Copy kept) {
         var way = wayOut();
         var advised = way instanceof WayOut.RestoreThenRevert both ? findSource(both.earlier()) : findSource(way);
-        var isDown = seen.health() instanceof ClusterHealth.NoQuorum;
+        var isDown = ClusterHealth.of(seen) instanceof ClusterHealth.NoQuorum;
         return lossesOf(kept).stream()
                 .anyMatch(one -> advised.equals(Optional.of(one))
                         ? !advised.equals(serving)
@@ -327,7 +329,7 @@ public final class Survey {
         if (revisions.stream().noneMatch(revision -> revision > kept)) {
             return Optional.empty();
         }
-        var same = seen.catalog()
+        var same = SnapshotCatalog.of(seen)
                 .undamaged()
                 .filter(one -> revisions.contains(one.revision()))
                 .findFirst();
@@ -505,7 +507,7 @@ public final class Survey {
     /// Disks that have come back look new, so a snapshot of the emptied cluster can seem to be from before the loss.
     private boolean followsBreak(Candidate restore) {
         var snapshot = restore.reach().orElseThrow().snapshot();
-        return seen.catalog()
+        return SnapshotCatalog.of(seen)
                 .findBeforeLoss(snapshot)
                 .filter(good -> good.provenance().history().precedesBreak() && good.revision() > snapshot.revision())
                 .isPresent();
@@ -551,7 +553,7 @@ public final class Survey {
         return open.isPresent()
                 && one.reach()
                         .filter(reach -> !reach.usesLog())
-                        .flatMap(reach -> seen.catalog().findBeforeLoss(reach.snapshot()))
+                        .flatMap(reach -> SnapshotCatalog.of(seen).findBeforeLoss(reach.snapshot()))
                         .filter(full -> full.revision() <= open.get().fork().lastShared())
                         .flatMap(full -> full.provenance().keysLost())
                         .filter(lost -> lost.revision() > open.get().found().revision())
@@ -563,8 +565,8 @@ public final class Survey {
     private boolean hasMoreThan(Candidate one, Copy kept) {
         return one.copy().filter(copy -> copy.isAheadOf(kept)).isPresent()
                 && one.reach()
-                        .filter(reach ->
-                                !isBeyondDeletion(one) && seen.catalog().isOfEmptiedCluster(reach.snapshot(), kept))
+                        .filter(reach -> !isBeyondDeletion(one)
+                                && SnapshotCatalog.of(seen).isOfEmptiedCluster(reach.snapshot(), kept))
                         .isEmpty();
     }
 
@@ -573,7 +575,7 @@ public final class Survey {
     public List<Candidate> lossesOf(Copy kept) {
         return all().stream()
                 .filter(one -> one.history() != History.ABANDONED)
-                .filter(one -> !(one.history() == History.SHARED && kept.timeline() == Copy.Timeline.CURRENT))
+                .filter(one -> !(one.history() == History.SHARED && kept.timeline() == HistoryBreak.Timeline.CURRENT))
                 .filter(one -> hasMoreThan(one, kept))
                 .toList();
     }

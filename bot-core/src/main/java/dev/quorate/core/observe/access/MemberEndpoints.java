@@ -52,7 +52,7 @@ public final class MemberEndpoints {
     public ClusterState learnMembers(ClusterState seen) {
         // A former member's address may refuse the bot by now, which says nothing about this cluster.
         if (!seen.endpoints().stream().allMatch(this::isKnownAsMember)
-                && hideFormerMembers(seen).health() instanceof ClusterHealth.Clear health) {
+                && ClusterHealth.of(hideFormerMembers(seen)) instanceof ClusterHealth.Clear health) {
             addMembers(seen, health);
         }
         var shown = hideFormerMembers(seen);
@@ -78,7 +78,7 @@ public final class MemberEndpoints {
     /// Stops counting the endpoints without a member, and returns the observation without them. It needs the
     /// cluster's lineage and open runs.
     public ClusterState retireFormerMembers(ClusterState seen) {
-        if (seen.health() instanceof ClusterHealth.Clear health && isFinal(health, seen)) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear health && isFinal(health, seen)) {
             retire(seen, health);
         }
         return hideFormerMembers(seen);

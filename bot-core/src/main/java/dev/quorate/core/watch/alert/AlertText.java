@@ -155,7 +155,7 @@ public final class AlertText {
     }
 
     private static String describeObserved(IncidentTopic topic, List<FiringAlert> alerts, ClusterState seen) {
-        if (topic.equals(IncidentTopic.MEMBERS) && seen.health() instanceof ClusterHealth.Clear clear) {
+        if (topic.equals(IncidentTopic.MEMBERS) && ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             var count = clear.members().size();
             return (count == 1 ? "The only member answers me" : "All " + count + " members answer me and have a leader")
                     + (mayMeanPeers(alerts)

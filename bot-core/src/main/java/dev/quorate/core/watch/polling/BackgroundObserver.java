@@ -37,7 +37,8 @@ public final class BackgroundObserver {
     private record Situation(boolean serves, Set<String> down, Set<String> losses, List<OpenRun.State> runs) {
         static Situation of(PollResult poll) {
             return new Situation(
-                    poll.seen().health() instanceof ClusterHealth.Clear && !new ClientAccess(poll.seen()).isOutage(),
+                    ClusterHealth.of(poll.seen()) instanceof ClusterHealth.Clear
+                            && !new ClientAccess(poll.seen()).isOutage(),
                     poll.unavailableHosts(),
                     poll.losses(),
                     poll.seen().exam().underWay().map(OpenRun::state).stream().toList());

@@ -163,7 +163,7 @@ public final class ClusterHistory {
         ReachabilityText.describeChanges(changed, seen)
                 .forEach(text -> addEvent(seen.at().truncatedTo(ChronoUnit.SECONDS), text));
         restoredSeries.clear();
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             noteRevision(clear.revision(), seen.at());
         }
     }
@@ -251,7 +251,7 @@ public final class ClusterHistory {
     }
 
     synchronized void noteLeaderAndAlarms(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             var isAnyServing = seen.answered().stream().anyMatch(EndpointView.Answered::isServing);
             if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty() && !isAnyServing) {
                 addEvent(seen.at(), "No member that Quorate reached could serve a read.");
@@ -279,7 +279,7 @@ public final class ClusterHistory {
 
     /// Returns the fall, if the observation's new metrics show that most keys are gone since the last ones.
     synchronized Optional<KeyFall> noteKeys(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return Optional.empty();
         }
         var before =

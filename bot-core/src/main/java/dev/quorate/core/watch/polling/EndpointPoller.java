@@ -172,7 +172,7 @@ public final class EndpointPoller {
     /// unless there are so many clusters that their samples are further apart too.
     private boolean isHistoryCheckDue(ClusterState polled, Duration now) {
         var known = lastPoll.orElseThrow().seen();
-        return polled.health() instanceof ClusterHealth.Clear health
+        return ClusterHealth.of(polled) instanceof ClusterHealth.Clear health
                 && now.minus(lastHistoryCheck)
                                 .compareTo(pollScheduler.sampleInterval().dividedBy(HISTORY_CHECKS_PER_SAMPLE))
                         >= 0
@@ -236,7 +236,7 @@ public final class EndpointPoller {
     }
 
     private Set<String> findRemovedPods(ClusterState seen) {
-        return cluster.inventory().isStatefulSet() && seen.health() instanceof ClusterHealth.Clear health
+        return cluster.inventory().isStatefulSet() && ClusterHealth.of(seen) instanceof ClusterHealth.Clear health
                 ? seen.endpoints().stream()
                         .map(EndpointView::endpoint)
                         .filter(url -> health.members().stream().noneMatch(member -> member.isAt(url.address())))
@@ -310,7 +310,8 @@ public final class EndpointPoller {
             case EndpointView.Answered answered -> answered.status().version().generation() != Generation.V2;
             case EndpointView.Silent silent ->
                 silent.kind() == EndpointView.Silence.TIMEOUT
-                        && !polled.isKnownNonMember(silent.endpoint().address());
+                        && !ClusterHealth.of(polled)
+                                .isKnownNonMember(silent.endpoint().address());
         };
     }
 

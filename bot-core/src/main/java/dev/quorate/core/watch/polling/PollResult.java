@@ -83,7 +83,7 @@ public record PollResult(
     /// The addresses of the members that do not serve. Without a quorum, those of the endpoints that do not answer.
     public static NavigableSet<String> downHosts(ClusterState seen) {
         var down = new TreeSet<String>();
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             clear.members().stream()
                     .filter(member -> !clear.healthy(member))
                     .forEach(member -> down.add(member.where()));
@@ -99,7 +99,7 @@ public record PollResult(
     public NavigableSet<String> unavailableHosts() {
         var hosts = downHosts(seen);
         hosts.addAll(removedPods);
-        if (seen.health() instanceof ClusterHealth.Clear clear) {
+        if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             var access = new ClientAccess(seen);
             clear.members().stream()
                     .filter(member -> seen.answeringAs(member.id())
@@ -111,7 +111,7 @@ public record PollResult(
     }
 
     public static boolean areAllHealthy(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
+        return ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear
                 && clear.members().stream().allMatch(clear::healthy);
     }
 

@@ -26,7 +26,7 @@ final class RevisionDropTracker {
 
     /// Whether the cluster has less than at the last poll with a quorum.
     boolean hasDropped(ClusterState now) {
-        return last.filter(then -> now.health() instanceof ClusterHealth.Clear clear
+        return last.filter(then -> ClusterHealth.of(now) instanceof ClusterHealth.Clear clear
                         && clear.id().equals(then.health().id())
                         && clear.revision() < then.health().revision())
                 .isPresent();
@@ -36,7 +36,7 @@ final class RevisionDropTracker {
     /// has a fault key of its own. While a run tries another copy, no break is stored, and only a fall shows a
     /// loss.
     Set<String> noteLosses(ClusterState seen, ExpectedDisruption planned) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear)) {
             return Set.of();
         }
         var lost = new Copies(seen, clear).lost();

@@ -69,7 +69,7 @@ final class MemberListDetectorTest {
                         "their hashes were not compared",
                         "etcd-io/etcd#20995",
                         "Do not use `etcdctl member remove`");
-        assertThat(seen.health()).isInstanceOf(ClusterHealth.Blind.class);
+        assertThat(ClusterHealth.of(seen)).isInstanceOf(ClusterHealth.Blind.class);
     }
 
     @Test

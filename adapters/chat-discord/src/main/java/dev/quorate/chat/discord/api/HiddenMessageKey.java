@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.api;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.chat.MessageKey;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class HiddenMessageKey {
     /// Returns a nonce of at most 25 characters, the same for the same message and place. It keeps a retry within the
     /// next minutes from posting twice.
     static String nonceFor(String... about) {
-        var hash = Fingerprint.sha256(String.join("\n", about));
+        var hash = Sha256.of(String.join("\n", about));
         return new BigInteger(hash.substring(0, 2 * NONCE_BYTES), 16).toString(32);
     }
 }

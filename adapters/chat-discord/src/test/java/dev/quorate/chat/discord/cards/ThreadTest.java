@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.Reports;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.layout.Scenes;
@@ -146,7 +146,7 @@ final class ThreadTest {
         assertThat(file.fileName()).isEqualTo("plan-7f3a91c2-step-8-10.0.1.2.log");
         assertThat(file.text())
                 .isEqualTo(body + "# 412 lines of etcd2.service on 10.0.1.2; SHA-256 of the lines above: "
-                        + Fingerprint.sha256(body) + "\n");
+                        + Sha256.of(body) + "\n");
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import dev.quorate.contract.Reports;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.HostOutputLayout;
@@ -104,7 +104,7 @@ final class ThreadTest {
         assertThat(file.fileName()).isEqualTo("plan-7f3a91c2-step-8-10.0.1.2.log");
         assertThat(file.text())
                 .isEqualTo(body + "# 412 lines of etcd2.service on 10.0.1.2; SHA-256 of the lines above: "
-                        + Fingerprint.sha256(body) + "\n");
+                        + Sha256.of(body) + "\n");
     }
 
     private static List<String> lines(int count) {
