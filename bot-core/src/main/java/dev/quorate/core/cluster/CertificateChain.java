@@ -83,14 +83,14 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     /// Tells these certificates from all others.
-    String joinSignatures() {
+    public String joinSignatures() {
         return all.stream()
                 .map(one -> HexFormat.of().formatHex(one.getSignature()))
                 .collect(Collectors.joining(" "));
     }
 
     /// Says what etcd or its clients refuse in a chain whose signatures are right.
-    Optional<String> findFlaw() {
+    public Optional<String> findFlaw() {
         var keyUsage = leaf().getKeyUsage();
         if (keyUsage != null && !keyUsage[0]) {
             return Optional.of("lacks the key usage digitalSignature");
@@ -162,7 +162,7 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     /// Whether a name in a certificate matches the host. Addresses are compared by value, and match no wildcard.
-    static boolean matchesHost(String name, String host) {
+    public static boolean matchesHost(String name, String host) {
         if (parseIpAddress(host).isPresent()) {
             return parseIpAddress(name).equals(parseIpAddress(host));
         }

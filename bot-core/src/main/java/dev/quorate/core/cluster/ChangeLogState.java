@@ -71,7 +71,7 @@ public record ChangeLogState(
                     && contains(new RestorePoint.AtTime(deletion.at()));
         }
 
-        boolean has(Snapshot snapshot) {
+        public boolean has(Snapshot snapshot) {
             return snapshot.isReplayed()
                     ? snapshot.provenance().cluster().equals(Optional.of(cluster))
                             && contains(new RestorePoint.AtRevision(snapshot.revision()))
@@ -137,7 +137,7 @@ public record ChangeLogState(
     public record Deletion(ClusterId cluster, long before, long last, long keys, Instant at, long undoneUntil) {
         public static final long STILL_UNDONE = Long.MAX_VALUE;
 
-        boolean isInBulk() {
+        public boolean isInBulk() {
             return KeyCount.of(before, keys).fellInBulkTo(KeyCount.of(last, 0));
         }
     }
@@ -164,13 +164,13 @@ public record ChangeLogState(
         return advised.isEmpty() ? all : List.of(advised.getLast());
     }
 
-    Stream<Deletion> deletionsIn(Span span) {
+    public Stream<Deletion> deletionsIn(Span span) {
         return deletions.stream().filter(span::contains);
     }
 
     /// Returns how far the history of the first snapshot went, if the cluster had left it by the time of the second.
     /// A date in the future does not show that the second was taken after the log's end.
-    Optional<Position> findBreakBetween(Snapshot before, Snapshot after, Instant now) {
+    public Optional<Position> findBreakBetween(Snapshot before, Snapshot after, Instant now) {
         var fell = spans.stream()
                 .filter(span -> span.snapshots().getFirst().fileName().equals(before.fileName()))
                 .map(Span::last)

@@ -99,7 +99,7 @@ public record ClusterState(
     }
 
     /// Returns the id of the cluster whose log is on this host.
-    Optional<ClusterId> clusterIdOn(Address address) {
+    public Optional<ClusterId> clusterIdOn(Address address) {
         return wal(address).map(WalIdentity::cluster);
     }
 
@@ -127,7 +127,7 @@ public record ClusterState(
     }
 
     /// Returns the endpoints that have read through a quorum.
-    List<EndpointView.Answered> servingEndpoints() {
+    public List<EndpointView.Answered> servingEndpoints() {
         return answered().stream().filter(EndpointView.Answered::isServing).toList();
     }
 

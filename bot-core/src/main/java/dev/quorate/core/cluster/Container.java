@@ -96,7 +96,7 @@ public record Container(
                         + path.substring(normalizePath(mount.getKey()).length()));
     }
 
-    static String normalizePath(String path) {
+    public static String normalizePath(String path) {
         return path.replaceAll("/+", "/").replaceFirst("/$", "");
     }
 }

@@ -28,7 +28,7 @@ public enum DataPresence {
         return this == NONE;
     }
 
-    DataPresence or(DataPresence other) {
+    public DataPresence or(DataPresence other) {
         return compareTo(other) >= 0 ? this : other;
     }
 }

@@ -65,7 +65,7 @@ public record DataTrail(
     }
 
     /// Whether the cluster has taken over all data of the earlier id without a plan, in one step or in several.
-    boolean continues(ClusterId cluster, ClusterId earlier) {
+    public boolean continues(ClusterId cluster, ClusterId earlier) {
         // An id can come back, so the chain may be a circle.
         return Stream.iterate(predecessors.get(cluster), Objects::nonNull, predecessors::get)
                 .limit(predecessors.size())
@@ -73,7 +73,7 @@ public record DataTrail(
     }
 
     /// Whether a snapshot that was saved at this time, under an earlier id, has data that the new id has taken over.
-    boolean isBeforeNewId(Instant time) {
+    public boolean isBeforeNewId(Instant time) {
         return newId.filter(known -> time.isBefore(known.until())).isPresent() && !isInGap(time);
     }
 }

@@ -30,7 +30,7 @@ public sealed interface EndpointView {
         }
 
         /// Returns the member list that it has read through a quorum; empty if it has not.
-        List<Member> currentMembers() {
+        public List<Member> currentMembers() {
             return reading instanceof Current current ? current.members() : List.of();
         }
     }

@@ -66,11 +66,11 @@ public record Examination(
     }
 
     /// Returns the latest sample of each endpoint's metrics.
-    Stream<Metrics> latestSamples() {
+    public Stream<Metrics> latestSamples() {
         return endpoints.values().stream().flatMap(vitals -> vitals.latest().stream());
     }
 
-    Optional<Long> findMetric(Url endpoint, Metric metric) {
+    public Optional<Long> findMetric(Url endpoint, Metric metric) {
         return of(endpoint).flatMap(Vitals::latest).flatMap(sample -> sample.of(metric));
     }
 

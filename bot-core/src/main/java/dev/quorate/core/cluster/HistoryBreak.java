@@ -68,7 +68,7 @@ public record HistoryBreak(
         return !latest.equals(found.at());
     }
 
-    Timeline locate(Snapshot snapshot, Lineage lineage) {
+    public Timeline locate(Snapshot snapshot, Lineage lineage) {
         if (snapshot.isOfAnotherTool()) {
             return Timeline.UNKNOWN;
         }
@@ -81,7 +81,7 @@ public record HistoryBreak(
         return isOfLostCluster ? locateEarlier(snapshot.revision()) : Timeline.UNKNOWN;
     }
 
-    Timeline locate(EndpointView.Status status) {
+    public Timeline locate(EndpointView.Status status) {
         if (holders.contains(status.memberId())) {
             return Timeline.LOST;
         }
@@ -95,7 +95,7 @@ public record HistoryBreak(
 
     /// A member's id does not settle it, because a disk that was only unmounted brings the old data back under an id
     /// that has served since.
-    Timeline locate(HostView.DataDirectory data) {
+    public Timeline locate(HostView.DataDirectory data) {
         var wal = data.wal().orElse(null);
         var stored = data.database();
         if (wal == null || (stored.isEmpty() && data.presence() == DataPresence.UNKNOWN)) {
@@ -143,7 +143,7 @@ public record HistoryBreak(
     }
 
     /// Places a database by its keys alone. One with writes of both sides is placed only if the cluster differs.
-    Timeline locate(DatabaseEnd stored) {
+    public Timeline locate(DatabaseEnd stored) {
         if (stored.contradicts(lostCreations, List.of())) {
             return Timeline.CURRENT;
         }
@@ -161,7 +161,7 @@ public record HistoryBreak(
 
     /// Whether etcd has made this data anew since the lost history was last seen. Its first changes show that without a
     /// birth time, and also where a leader has overwritten older files.
-    boolean isBornSince(HostView.DataDirectory data) {
+    public boolean isBornSince(HostView.DataDirectory data) {
         var born = data.times().filter(times -> !times.isOfACopy()).flatMap(DataTimes::born);
         return born.filter(lost.at()::isBefore).isPresent()
                 || data.database()

@@ -245,7 +245,7 @@ public sealed interface HostView {
             return container.map(Container::environment).orElse(environment);
         }
 
-        List<String> startWords() {
+        public List<String> startWords() {
             return ExecStartArguments.expandVariables(
                     container.map(Container::command).orElse(arguments), startEnvironment());
         }

@@ -24,7 +24,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     }
 
     /// Whether most keys are gone, and most of the permanent ones, however slowly.
-    boolean isMostlyGoneAt(KeyCount later) {
+    public boolean isMostlyGoneAt(KeyCount later) {
         return (isHalvedAt(later) || (unleased.isPresent() && withoutLeased().isHalvedAt(later.withoutLeased())))
                 && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
     }

@@ -28,7 +28,7 @@ public record Member(
         return !name.isEmpty();
     }
 
-    Member labeledAs(Address own) {
+    public Member labeledAs(Address own) {
         return withLabel(Optional.of(own));
     }
 

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 /// laptop the members share a host, and behind the published ports of containers the endpoints do.
 ///
 /// It must not ask for the cluster's health, which depends on it.
-record MemberLocator(List<EndpointView> views, List<Member> members, Examination exam) {
+public record MemberLocator(List<EndpointView> views, List<Member> members, Examination exam) {
     private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "127.0.0.1", "::1");
 
     /// Uses the list of a member that answers, and without one the members that have answered before.
-    static MemberLocator of(ClusterState seen) {
+    public static MemberLocator of(ClusterState seen) {
         var current = seen.answered().stream().map(EndpointView.Answered::currentMembers);
         var stale = seen.answered().stream().map(EndpointView.Answered::listedMembers);
         var members = Stream.concat(current, stale)
@@ -82,7 +82,7 @@ record MemberLocator(List<EndpointView> views, List<Member> members, Examination
     }
 
     /// Returns the silent endpoints that belong to the absent members, if it is only unknown which to which.
-    List<EndpointView> listUnpaired() {
+    public List<EndpointView> listUnpaired() {
         if (!isAnyShared(views)) {
             return List.of();
         }
@@ -217,7 +217,7 @@ record MemberLocator(List<EndpointView> views, List<Member> members, Examination
     }
 
     /// Whether another endpoint has another port of its host.
-    static boolean isShared(Url url, List<EndpointView> views) {
+    public static boolean isShared(Url url, List<EndpointView> views) {
         for (var other : views) {
             if (other.endpoint().port() != url.port()
                     && isSameHost(other.endpoint().host(), url.host())) {

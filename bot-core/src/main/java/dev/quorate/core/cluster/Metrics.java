@@ -103,7 +103,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
                         .anyMatch(member -> of(Metric.ACTIVE_PEERS, member.id()).isPresent());
     }
 
-    boolean has(Metric metric) {
+    public boolean has(Metric metric) {
         return values.keySet().stream().anyMatch(series -> series.metric() == metric);
     }
 
@@ -125,7 +125,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
         return new Histogram(buckets);
     }
 
-    Metrics minus(Metrics earlier) {
+    public Metrics minus(Metrics earlier) {
         return new Metrics(at, CompactMetricsMap.copyOf(values).minus(earlier.values));
     }
 

@@ -23,7 +23,7 @@ public enum PauseLimit {
         this.effect = effect;
     }
 
-    static Optional<PauseLimit> of(Distribution distribution) {
+    public static Optional<PauseLimit> of(Distribution distribution) {
         return switch (distribution) {
             case K3S -> Optional.of(K3S);
             case RKE2 -> Optional.of(RKE2);
@@ -33,7 +33,7 @@ public enum PauseLimit {
     }
 
     /// An estimated pause can be off by a factor of two.
-    boolean isReachedBy(Duration pause) {
+    public boolean isReachedBy(Duration pause) {
         return pause.multipliedBy(2).compareTo(Duration.ofSeconds(seconds)) > 0;
     }
 

@@ -93,7 +93,7 @@ public record RecordedSnapshotUses(
     }
 
     /// Whether people have given up what the cluster had at this time and revision.
-    boolean isGivenUp(Instant at, long revision) {
+    public boolean isGivenUp(Instant at, long revision) {
         return givenUp.stream().anyMatch(one -> at.isBefore(one.at()) && revision > one.lastShared());
     }
 }

@@ -9,7 +9,7 @@ public enum Shared {
     UNKNOWN;
 
     /// Combines the answers about two changes of one copy.
-    Shared and(Shared other) {
+    public Shared and(Shared other) {
         return this == NO || other == YES ? this : other;
     }
 }

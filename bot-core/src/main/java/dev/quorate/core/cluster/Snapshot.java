@@ -98,7 +98,7 @@ public record Snapshot(
         return provenance.maker() == Provenance.Maker.OTHER_TOOL;
     }
 
-    boolean hasCorruptAlarm() {
+    public boolean hasCorruptAlarm() {
         return alarms.stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
     }
 

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /// The snapshots of an observation, which remember their last catalog. One answer asks for that hundreds of times, of
 /// many copies of the observation.
-final class SnapshotList extends AbstractList<Snapshot> implements RandomAccess {
+public final class SnapshotList extends AbstractList<Snapshot> implements RandomAccess {
     private final List<Snapshot> files;
     private volatile Optional<Made> last = Optional.empty();
 
@@ -18,12 +18,12 @@ final class SnapshotList extends AbstractList<Snapshot> implements RandomAccess 
         this.files = List.copyOf(files);
     }
 
-    static SnapshotList of(List<Snapshot> files) {
+    public static SnapshotList of(List<Snapshot> files) {
         return files instanceof SnapshotList same ? same : new SnapshotList(files);
     }
 
     /// Returns the last result if it was made from the same `inputs`.
-    <T> T remember(Class<T> type, List<Object> inputs, Supplier<T> compute) {
+    public <T> T remember(Class<T> type, List<Object> inputs, Supplier<T> compute) {
         var made = last.filter(one -> one.inputs().equals(inputs)).orElseGet(() -> new Made(inputs, compute.get()));
         last = Optional.of(made);
         return type.cast(made.result());

@@ -19,7 +19,7 @@ public record TrustedMemberList(List<Member> members, Optional<Copy> source) {
     }
 
     /// Leaves out the lists on these hosts.
-    static TrustedMemberList ignoringHosts(Set<Address> givenUp, ClusterState seen) {
+    public static TrustedMemberList ignoringHosts(Set<Address> givenUp, ClusterState seen) {
         if (ClusterHealth.of(seen) instanceof ClusterHealth.Clear clear) {
             return new TrustedMemberList(clear.members(), Optional.empty());
         }
@@ -49,7 +49,7 @@ public record TrustedMemberList(List<Member> members, Optional<Copy> source) {
 
     /// Whether the list proves that this member was removed. A list that is behind the member's data, or that of a
     /// stranger, proves nothing.
-    boolean provesRemoval(MemberId member, Optional<Copy> data) {
+    public boolean provesRemoval(MemberId member, Optional<Copy> data) {
         return !members.isEmpty()
                 && members.stream().noneMatch(listed -> listed.id().equals(member))
                 && source.filter(list -> data.filter(own -> list.lacksCommittedOf(own)

@@ -31,7 +31,7 @@ public record V2Store(DataPresence presence, long index, Optional<Map<Long, Long
     }
 
     /// Whether the two have different histories, in whichever order they were read.
-    boolean conflictsWith(V2Store other) {
+    public boolean conflictsWith(V2Store other) {
         return hasKeyUnknownTo(other) || other.hasKeyUnknownTo(this);
     }
 

@@ -3,9 +3,9 @@ package dev.quorate.core.database;
 import java.io.IOException;
 
 /// A set of well-spread hashes in one array, at 8 bytes a slot. Boxed, a million of them would take 50 MB.
-final class LongHashSet {
+public final class LongHashSet {
     /// The set has reached its limit.
-    static final class FullException extends IOException {
+    public static final class FullException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
@@ -17,16 +17,16 @@ final class LongHashSet {
     private int size;
 
     /// `maxSlots` is a power of two.
-    LongHashSet(int maxSlots) {
+    public LongHashSet(int maxSlots) {
         this.maxSlots = maxSlots;
     }
 
-    boolean contains(long hash) {
+    public boolean contains(long hash) {
         return slots[findSlot(slots, hash | Long.MIN_VALUE)] != 0;
     }
 
     /// Returns whether the hash is new.
-    boolean add(long hash) throws FullException {
+    public boolean add(long hash) throws FullException {
         if (contains(hash)) {
             return false;
         }
@@ -50,7 +50,7 @@ final class LongHashSet {
         slots = larger;
     }
 
-    static int findSlot(long[] slots, long stored) {
+    public static int findSlot(long[] slots, long stored) {
         var at = (int) stored & (slots.length - 1);
         while (slots[at] != 0 && slots[at] != stored) {
             at = (at + 1) & (slots.length - 1);

@@ -61,7 +61,7 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
     }
 
     /// Returns all values of a repeated field of strings or bytes.
-    static List<ByteBuffer> readRepeated(ByteBuffer message, int wanted) {
+    public static List<ByteBuffer> readRepeated(ByteBuffer message, int wanted) {
         var values = new ArrayList<ByteBuffer>();
         parse(message, false, (field, value) -> {
             if (field == wanted) {
@@ -130,7 +130,7 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
         message.write((int) rest);
     }
 
-    static long readVarint(ByteBuffer bytes) {
+    public static long readVarint(ByteBuffer bytes) {
         var value = 0L;
         for (var shift = 0; shift < Long.SIZE; shift += 7) {
             var next = bytes.get();

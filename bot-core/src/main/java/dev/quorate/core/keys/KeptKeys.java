@@ -32,7 +32,7 @@ public record KeptKeys(KeyFolder folder, String request) {
     }
 
     /// A later request finds fewer keys absent once some are back, so the larger copy stays.
-    void keep(DeletedKeys keys) throws IOException {
+    public void keep(DeletedKeys keys) throws IOException {
         var earlier = findFile();
         if (Files.size(Path.of(keys.copy().path()))
                 > earlier.map(file -> file.toFile().length()).orElse(0L)) {
@@ -54,7 +54,7 @@ public record KeptKeys(KeyFolder folder, String request) {
     }
 
     /// Opens the values that the earlier plan would have written, or those that it would have replaced.
-    Optional<PastKeys> open(Function<KeyFile.Change, Optional<KeyValueFields>> side) throws IOException {
+    public Optional<PastKeys> open(Function<KeyFile.Change, Optional<KeyValueFields>> side) throws IOException {
         return findFile().map(path -> {
             var parts = path.getFileName().toString().split("[_.]", -1);
             return new PastKeys(

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 /// guards the write. Those come first, and a key that has no other record is deleted.
 ///
 /// The keys are numbered in the order in which they were created. Journals name them by these numbers.
-final class KeyFile implements Closeable {
+public final class KeyFile implements Closeable {
 
     /// Far more than etcd takes in one request. A damaged length must not fill the memory.
     private static final int MAX_RECORD_BYTES = 32 << 20;
@@ -42,28 +42,28 @@ final class KeyFile implements Closeable {
     private static final Place NO_PLACE = new Place(NO_RECORD, NO_RECORD, 0, false);
 
     /// One key before and after the plan. It exists on at least one side.
-    record Change(Optional<KeyValueFields> replaced, Optional<KeyValueFields> written) {
+    public record Change(Optional<KeyValueFields> replaced, Optional<KeyValueFields> written) {
 
-        String name() {
+        public String name() {
             return written.or(() -> replaced).orElseThrow().name();
         }
 
-        Optional<KubernetesObject> findReplacedObject() {
+        public Optional<KubernetesObject> findReplacedObject() {
             return replaced.flatMap(KubernetesObject::of);
         }
 
-        Optional<KubernetesObject> findWrittenObject() {
+        public Optional<KubernetesObject> findWrittenObject() {
             return written.flatMap(KubernetesObject::of);
         }
 
         /// Whether the two sides are different Kubernetes objects with one name.
-        boolean replacesOtherObject() {
+        public boolean replacesOtherObject() {
             return findReplacedObject()
                     .flatMap(present -> findWrittenObject().filter(earlier -> !earlier.isSameAs(present)))
                     .isPresent();
         }
 
-        Change keepProgress(Instant now) {
+        public Change keepProgress(Instant now) {
             return findWrittenObject()
                     .map(object -> new Change(replaced, Optional.of(object.keepProgress(findReplacedObject(), now))))
                     .orElse(this);
@@ -91,7 +91,7 @@ final class KeyFile implements Closeable {
     private final List<Place> places;
 
     /// Throws unless the file has this checksum.
-    KeyFile(Path path, String sha256) throws IOException {
+    public KeyFile(Path path, String sha256) throws IOException {
         file = new RandomAccessFile(path.toFile(), "r");
         try {
             places = verify(sha256);
@@ -136,7 +136,7 @@ final class KeyFile implements Closeable {
         return found;
     }
 
-    int size() {
+    public int size() {
         return places.size();
     }
 
@@ -145,21 +145,21 @@ final class KeyFile implements Closeable {
     }
 
     /// Whether the plan deletes this key, or with `isUndo` whether its undo does.
-    boolean isDeleted(int number, boolean isUndo) {
+    public boolean isDeleted(int number, boolean isUndo) {
         var place = places.get(number);
         return (isUndo ? place.replaced() : place.written()) == NO_RECORD;
     }
 
     /// Whether the key has a Kubernetes object on either side.
-    boolean isObject(int number) {
+    public boolean isObject(int number) {
         return places.get(number).isObject();
     }
 
-    List<Integer> listObjects() {
+    public List<Integer> listObjects() {
         return IntStream.range(0, size()).filter(this::isObject).boxed().toList();
     }
 
-    Change read(int number) throws IOException {
+    public Change read(int number) throws IOException {
         var place = places.get(number);
         return new Change(readRecord(place.replaced()), readRecord(place.written()));
     }
@@ -177,7 +177,7 @@ final class KeyFile implements Closeable {
     }
 
     /// Offers one side of some keys as the past, for as long as this file is open.
-    PastKeys.Source toSource(IntPredicate isIncluded, Function<Change, Optional<KeyValueFields>> side) {
+    public PastKeys.Source toSource(IntPredicate isIncluded, Function<Change, Optional<KeyValueFields>> side) {
         return (selection, collector) -> {
             for (var number = 0; number < size(); number++) {
                 var stored = isIncluded.test(number) ? side.apply(read(number)).orElse(null) : null;

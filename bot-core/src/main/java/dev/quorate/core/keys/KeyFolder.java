@@ -33,7 +33,7 @@ public record KeyFolder(Path path) {
         return new KeyFolder(snapshots.path().resolve("keys"));
     }
 
-    static Path journalOf(Path file) {
+    public static Path journalOf(Path file) {
         return file.resolveSibling(file.getFileName() + ".journal");
     }
 
@@ -79,7 +79,7 @@ public record KeyFolder(Path path) {
     }
 
     /// Returns a new, empty file, which has an empty journal. A journal that is missing later was therefore lost.
-    Path createFiles() throws IOException {
+    public Path createFiles() throws IOException {
         Files.createDirectories(
                 path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         // Only its owner can read a temporary file.
@@ -88,7 +88,7 @@ public record KeyFolder(Path path) {
         return file;
     }
 
-    void sync() throws IOException {
+    public void sync() throws IOException {
         for (var folder : List.of(path, path.resolve(".."))) {
             try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
                 channel.force(true);

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// | `written REVISION COUNT CREATED` | the same, and it deleted so many keys, the oldest of that revision |
 /// | `failed KEY...`        | it was not applied, and clients had changed these of its keys       |
 /// | `unknown`              | nobody can tell any more                                            |
-final class KeyJournal implements Closeable {
+public final class KeyJournal implements Closeable {
 
     private static final long PENDING = 0;
     private static final long CHANGED = -1;
@@ -43,7 +43,7 @@ final class KeyJournal implements Closeable {
 
     private Optional<Batch> unanswered = Optional.empty();
 
-    KeyJournal(Path path, int keys) throws IOException {
+    public KeyJournal(Path path, int keys) throws IOException {
         states = new long[keys];
         var text = Files.readString(path, StandardCharsets.ISO_8859_1);
         // A crash may have cut off the last line. Nothing was sent before its line was whole.
@@ -135,7 +135,7 @@ final class KeyJournal implements Closeable {
         return Math.max(0, states[key]);
     }
 
-    boolean mayBeWritten(int key) {
+    public boolean mayBeWritten(int key) {
         return states[key] > 0 || states[key] == UNKNOWN;
     }
 

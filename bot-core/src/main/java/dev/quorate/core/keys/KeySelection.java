@@ -17,7 +17,7 @@ public record KeySelection(KeyPattern pattern, Optional<String> containerKey) {
     }
 
     /// Empty unless this is a namespace or a CRD, under whichever prefix its API server uses.
-    static Optional<KeySelection> ofContainer(KeyValueFields stored) {
+    public static Optional<KeySelection> ofContainer(KeyValueFields stored) {
         return new KubernetesValue(stored.value()).isObject()
                 ? ofDefinition(stored.name()).or(() -> ofNamespace(stored.name()))
                 : Optional.empty();
@@ -57,7 +57,7 @@ public record KeySelection(KeyPattern pattern, Optional<String> containerKey) {
 
     /// Returns the part of the selection that is read together with this key. A namespace has a folder under each kind
     /// of object, and those of the other namespaces lie in between.
-    KeyPattern findPartOf(String key) {
+    public KeyPattern findPartOf(String key) {
         if (containerKey.isEmpty()) {
             return pattern;
         }

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Counts Kubernetes objects by their kind, which a public card may show.
-final class KindCounts {
+public final class KindCounts {
 
     private static final int MAX_KINDS_SHOWN = 12;
 
     private final Map<String, Long> counts = new TreeMap<>();
 
-    void add(String kind) {
+    public void add(String kind) {
         counts.merge(kind, 1L, Long::sum);
     }
 
     /// Returns a sentence such as `LEAD: Deployment (2) and Secret (1).`, unless nothing was counted.
-    Optional<String> describe(String lead) {
+    public Optional<String> describe(String lead) {
         var parts = new ArrayList<String>();
         counts.entrySet().stream()
                 .limit(MAX_KINDS_SHOWN)

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 ///
 /// It is asked in a dry run for the card, and again for the writes and for their undo, because the cluster goes on, and
 /// because the file of a stored plan may hold keys that these rules forbid.
-final class KubernetesGuard {
+public final class KubernetesGuard {
 
     /// An owner that has stayed alive has replaced these, and would delete the surplus: maybe the live ones.
     private static final Set<String> MADE_BY_OWNER =
@@ -93,7 +93,7 @@ final class KubernetesGuard {
 
     private record LeftOut(Hazard hazard, String kind) {}
 
-    interface Changes {
+    public interface Changes {
         KeyFile.Change read(int number) throws IOException;
     }
 
@@ -119,7 +119,7 @@ final class KubernetesGuard {
     /// By folder, the keys of the live Services by their addresses. A folder is read when it is first needed.
     private final Map<String, Map<String, String>> services = new HashMap<>();
 
-    KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun, boolean mayRepeatWork) {
+    public KubernetesGuard(KeyValueReader etcd, Changes changes, boolean isDryRun, boolean mayRepeatWork) {
         this.etcd = etcd;
         this.changes = changes;
         this.isDryRun = isDryRun;
@@ -127,7 +127,7 @@ final class KubernetesGuard {
     }
 
     /// Passes the safe ones of these objects to the writer. Returns a sentence for each reason to leave out others.
-    List<String> writeSafe(List<Integer> numbers, Writer writer) throws IOException {
+    public List<String> writeSafe(List<Integer> numbers, Writer writer) throws IOException {
         var queue = prepare(numbers);
 
         while (!queue.isEmpty()) {

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /// custom resource may call its kind `Secret` too.
 public record KubernetesObject(KeyValueFields stored) {
 
-    static final String CLAIMS = "persistentvolumeclaims";
-    static final String VOLUMES = "persistentvolumes";
-    static final String CRON_JOBS = "cronjobs";
+    public static final String CLAIMS = "persistentvolumeclaims";
+    public static final String VOLUMES = "persistentvolumes";
+    public static final String CRON_JOBS = "cronjobs";
 
     /// Kubernetes stores Services under `services/specs/`.
-    static final String SERVICES = "specs";
+    public static final String SERVICES = "specs";
 
     /// These only hold content, which others find by name. No controller acts on their UID.
     private static final Set<String> REPLACEABLE =
@@ -33,11 +33,11 @@ public record KubernetesObject(KeyValueFields stored) {
                 : Optional.empty();
     }
 
-    KubernetesValue value() {
+    public KubernetesValue value() {
         return new KubernetesValue(stored.value());
     }
 
-    String key() {
+    public String key() {
         return stored.name();
     }
 
@@ -57,7 +57,7 @@ public record KubernetesObject(KeyValueFields stored) {
     }
 
     /// Returns the prefix of all objects of its kind, without the last slash.
-    String folder() {
+    public String folder() {
         return namespace().isEmpty() ? parentOf(key()) : parentOf(parentOf(key()));
     }
 
@@ -67,26 +67,26 @@ public record KubernetesObject(KeyValueFields stored) {
     }
 
     /// Returns the key of another built-in object of the same API server.
-    String keyOf(String resource, String name) {
+    public String keyOf(String resource, String name) {
         return parentOf(folder()) + "/" + resource + "/" + name;
     }
 
     /// The folder of a custom resource lies in that of its API group, which has a dot. So has OpenShift's prefix.
-    boolean isCustom() {
+    public boolean isCustom() {
         var group = parentOf(folder());
         return lastSegment(group).contains(".") && group.lastIndexOf('/') > 0 && !key().contains(CrdKeys.FOLDER);
     }
 
-    boolean is(String resource) {
+    public boolean is(String resource) {
         return isAnyOf(Set.of(resource));
     }
 
-    boolean isAnyOf(Set<String> resources) {
+    public boolean isAnyOf(Set<String> resources) {
         return resources.contains(resource()) && !isCustom();
     }
 
     /// Returns a word for a public card. Anybody who writes to etcd can choose it, so it must be a plain one.
-    String kind() {
+    public String kind() {
         return Stream.of(value().kind(), resource())
                 .filter(word -> word.matches("[A-Za-z0-9]{1,63}"))
                 .findFirst()
@@ -114,7 +114,7 @@ public record KubernetesObject(KeyValueFields stored) {
 
     /// Whether Kubernetes may do work a second time if this object comes back. It may have finished that work between
     /// the object's moment and its deletion.
-    boolean mayRepeatWork() {
+    public boolean mayRepeatWork() {
         if (value().isEncrypted()) {
             return isAnyOf(Set.of("jobs", "pods", CRON_JOBS));
         }

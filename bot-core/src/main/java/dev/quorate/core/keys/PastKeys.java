@@ -95,13 +95,13 @@ public record PastKeys(long revision, Optional<Instant> at, String origin, List<
         return new PastKeys(revision, at, origin, caveats, changed);
     }
 
-    Optional<KeyValueFields> read(String key) throws IOException {
+    public Optional<KeyValueFields> read(String key) throws IOException {
         var found = new ArrayList<KeyValueFields>();
         source.scan(KeySelection.of(new KeyPattern(key, false)), _ -> true, found::add);
         return found.stream().findFirst();
     }
 
-    PastKeys withCaveats(List<Caveat> more) {
+    public PastKeys withCaveats(List<Caveat> more) {
         return new PastKeys(
                 revision,
                 at,

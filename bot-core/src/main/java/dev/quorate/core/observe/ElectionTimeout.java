@@ -41,7 +41,7 @@ public record ElectionTimeout(Duration time) {
     }
 
     /// Members elect within two timeouts; votes may split, and then it takes another two.
-    Duration electionWait() {
+    public Duration electionWait() {
         return time.multipliedBy(4).plusSeconds(1);
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// people are shown only the words that the plan adds, and the names of the flags that it removes.
 ///
 /// - `before`, `after`: the words of the command without and with the drop-in
-record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String> after) {
+public record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String> after) {
     private static final Pattern COMMAND_LINE = Pattern.compile("(?m)^ExecStart=.+\n");
 
     /// Only these words are the plan's own. A stored plan may also differ by the values of the unit's variables.
@@ -38,7 +38,7 @@ record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String>
     private static final String VALUE_PART = "(\\\\?\"[^\" ]*\"|'[^' ]*'|[^ \"'\\\\])";
 
     /// Empty if the drop-in leaves the command as it is. The checks among `steps` have both commands.
-    static Optional<ExecStartEdit> of(Action.WriteDropIn write, List<Step> steps) {
+    public static Optional<ExecStartEdit> of(Action.WriteDropIn write, List<Step> steps) {
         return COMMAND_LINE.matcher(write.content()).find()
                 ? Optional.of(new ExecStartEdit(write, findWords(write, steps, false), findWords(write, steps, true)))
                 : Optional.empty();
@@ -59,7 +59,7 @@ record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String>
     }
 
     /// Returns the drop-in for reading, with a comment in place of the command.
-    String describeDropIn() {
+    public String describeDropIn() {
         var removed = listRemovedFlags().stream().map(Flag::name).distinct().toList();
         var added = findAddedWords().values();
         var comment = "# ExecStart as on the host" + (removed.isEmpty() ? "" : ", without " + Amounts.list(removed))
@@ -69,7 +69,7 @@ record ExecStartEdit(Action.WriteDropIn write, List<String> before, List<String>
     }
 
     /// Returns the commands that make the drop-in from the unit's own files. Empty if they would miss a change.
-    Optional<SettingsCopy> toCopy(HostView.UnitFacts unit) {
+    public Optional<SettingsCopy> toCopy(HostView.UnitFacts unit) {
         var added = findAddedWords();
         if (unit.shellText().isEmpty()
                 && !after.stream().allMatch(word -> before.contains(word) || added.containsValue(word))) {

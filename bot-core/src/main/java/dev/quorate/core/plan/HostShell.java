@@ -8,35 +8,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes a host's commands as they are typed on another machine, where two shells read them.
-final class HostShell {
+public final class HostShell {
 
     private static final Pattern PLAIN_WORDS = Pattern.compile("[\\w@=:,./+ -]*");
 
     private HostShell() {}
 
     /// Returns one line. `command` is what the host's shell is to read, and has no operator such as `&&`.
-    static String sudo(Address host, String command) {
+    public static String sudo(Address host, String command) {
         return "ssh " + host + " sudo " + (isPlain(command) ? command : ShellWords.quoteAlways(command));
     }
 
     /// Returns a line for each command, or one here-document if any has shell syntax. That stops at the first error.
-    static List<String> asRoot(Address host, List<String> commands) {
+    public static List<String> asRoot(Address host, List<String> commands) {
         return commands.stream().allMatch(HostShell::isPlain)
                 ? commands.stream().map(command -> sudo(host, command)).toList()
                 : List.of(withInput(host, "sh -e", String.join("\n", commands) + "\n"));
     }
 
-    static List<String> asRoot(Address host, String... commands) {
+    public static List<String> asRoot(Address host, String... commands) {
         return asRoot(host, List.of(commands));
     }
 
     /// `lines` end with a line break.
-    static String withInput(Address host, String command, String lines) {
+    public static String withInput(Address host, String command, String lines) {
         return sudo(host, command) + " <<'END'\n" + lines + "END";
     }
 
     /// Returns a command with each argument as one word. `start` is left as it is.
-    static String command(String start, String... arguments) {
+    public static String command(String start, String... arguments) {
         return Stream.of(arguments)
                 .map(word -> " " + ShellWords.quote(word))
                 .collect(Collectors.joining("", start, ""));
@@ -46,7 +46,7 @@ final class HostShell {
     ///
     /// - `paths`: what a container sees of the host. It works in the first
     /// - `isClient`: whether a container gets the host's network, and its variables from the standard input
-    static String tool(String program, List<String> paths, boolean isClient) {
+    public static String tool(String program, List<String> paths, boolean isClient) {
         var parts = program.replaceFirst(":", "#").split("#", -1);
         if (parts.length < 3) {
             return command("env ETCDCTL_API=3", program);

@@ -11,11 +11,11 @@ public final class Mask {
     private Mask() {}
 
     /// Returns the command that creates the mask. It takes effect only after a reload.
-    static String maskCommand(String unit) {
+    public static String maskCommand(String unit) {
         return "install -D /dev/null " + MASK_DIRECTORY + unit;
     }
 
-    static String unmaskCommand(String unit) {
+    public static String unmaskCommand(String unit) {
         return "rm -f " + MASK_DIRECTORY + unit;
     }
 

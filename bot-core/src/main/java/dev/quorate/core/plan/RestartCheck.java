@@ -136,7 +136,7 @@ public sealed interface RestartCheck extends Check {
             });
         }
 
-        List<String> units() {
+        public List<String> units() {
             return Stream.concat(running.stream(), starting.stream()).toList();
         }
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 ///
 /// - `precondition`: a command that fails if the host's file does not fit
 /// - `isExact`: whether the copy has the planned bytes
-record SettingsCopy(String precondition, String command, boolean isExact) {
+public record SettingsCopy(String precondition, String command, boolean isExact) {
 
     private static final Pattern FLAG_LINE = Pattern.compile("\"--([a-z-]+)=([^\"]*)\"");
 
@@ -27,7 +27,7 @@ record SettingsCopy(String precondition, String command, boolean isExact) {
             "awk '/^ ? ? ? ?[^ ]/ { probe = /^    (liveness|startup)Probe:/ } !probe'";
 
     /// Empty if the file cannot be made that way.
-    static Optional<SettingsCopy> of(Action.WriteSettings write, HostView.UnitFacts unit) {
+    public static Optional<SettingsCopy> of(Action.WriteSettings write, HostView.UnitFacts unit) {
         return Container.isKubelet(unit.name())
                 ? Optional.of(ofManifest(write))
                 : unit.configFile().flatMap(file -> ofConfigFile(write, file));

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// Renders a settings file so that everybody in a room may read it. If etcd has its own configuration file, ours is
 /// a copy with different bootstrap keys. The host's own keys are shown by name only, and its comments are left out.
 /// The audit record has the full file, and its SHA-256 after the step.
-final class SettingsRedactor {
+public final class SettingsRedactor {
     static final String PLAN_KEYS =
             "(name|initial-cluster(-state)?|force-new-cluster|snapshot-count|quota-backend-bytes)";
 
@@ -19,11 +19,11 @@ final class SettingsRedactor {
 
     private SettingsRedactor() {}
 
-    static boolean showsAll(String content) {
+    public static boolean showsAll(String content) {
         return redact(content).equals(content);
     }
 
-    static String redact(String content) {
+    public static String redact(String content) {
         var ours = new StringBuilder();
         var others = new ArrayList<String>();
         for (var line : content.lines().toList()) {

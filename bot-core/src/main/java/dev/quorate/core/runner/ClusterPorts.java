@@ -60,7 +60,7 @@ public final class ClusterPorts {
     /// Executes the action once. `seen` gives the ids of members and the leader's endpoint. The result includes the
     /// host's state right after the action, if the plan has that host in its focus. `saving` receives the progress
     /// of a snapshot's download, and can end that or the writing of keys.
-    ActionResult execute(Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
+    public ActionResult execute(Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
         var plan = permit.plan();
         require(permit, Safeguard.covers(plan, action), action.getClass().getSimpleName());
         return switch (action) {
@@ -78,7 +78,7 @@ public final class ClusterPorts {
     }
 
     /// Tests whether the member at this endpoint accepts writes, for a plan that has such a check.
-    CallOutcome tryWrite(Permit permit, Url endpoint, Duration deadline) {
+    public CallOutcome tryWrite(Permit permit, Url endpoint, Duration deadline) {
         require(permit, Safeguard.allowsWriteTest(permit.plan()), "A write test");
         return etcd.call(new EtcdCall.TryWrite(), urlToDial.apply(endpoint), deadline);
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 /// Turns an action of a plan into a call to etcd. It looks up ids by peer URL and chooses the endpoints.
 ///
 /// - `fallbacks`: who is asked next if `via` says "not now", which means that it has changed nothing
-record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
+public record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
 
     /// Empty when the member that the action is about is not in the list.
     static Optional<ResolvedCall> resolve(
@@ -40,7 +40,7 @@ record ResolvedCall(EtcdCall call, Url via, List<Url> fallbacks) {
     /// Returns the change that the guards must check. Undoing an add is an ordinary removal, and fencing a healthy
     /// voter stops it. That can happen on the way back: if somebody left the member in the list, undoing the
     /// previous step would mask its unit.
-    static Change guardedChange(Action action, ClusterHealth.Clear health) {
+    public static Change guardedChange(Action action, ClusterHealth.Clear health) {
         return switch (action) {
             case Action.RemoveAdded(var url) ->
                 findMemberId(url, health).<Change>map(Change.RemoveMember::new).orElse(new Change.None());

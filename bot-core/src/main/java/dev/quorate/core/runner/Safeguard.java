@@ -37,7 +37,7 @@ public enum Safeguard {
     public static final String BOOT_INFIX = "-boot-";
 
     /// Whether the action is a step of this plan, the undo of a step, or a safeguard that follows from one of them.
-    static boolean covers(Plan plan, Action action) {
+    public static boolean covers(Plan plan, Action action) {
         return plannedActions(plan)
                 .anyMatch(planned -> planned.equals(action)
                         || Stream.of(values()).anyMatch(safeguard -> safeguard.follows(action, planned, plan)));
@@ -101,11 +101,11 @@ public enum Safeguard {
         return action.as(kind).filter(condition).isPresent();
     }
 
-    static Action.LockStart lock(HostFocus etcd) {
+    public static Action.LockStart lock(HostFocus etcd) {
         return new Action.LockStart(etcd.address(), etcd.unit(), StartLock.Reason.UNSAFE);
     }
 
-    static boolean stopsOrStartsEtcdOn(Address host, Action action) {
+    public static boolean stopsOrStartsEtcdOn(Address host, Action action) {
         var effects = action.effects();
         return (effects.stops() || effects.mayStartEtcd()) && effects.host().equals(Optional.of(host));
     }
@@ -121,7 +121,7 @@ public enum Safeguard {
 
     /// Returns the start of all units that the step names, including those that the finished plan would leave
     /// stopped.
-    static Action.StartDependents afterAbort(Action.StartDependents planned) {
+    public static Action.StartDependents afterAbort(Action.StartDependents planned) {
         var units = Stream.concat(planned.units().stream(), planned.onlyAfterAbort().stream());
         return new Action.StartDependents(planned.host(), units.toList(), List.of());
     }

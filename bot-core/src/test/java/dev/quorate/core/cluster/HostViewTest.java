@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the facts about a unit and a data directory that the planners and the host guards read.
-class HostViewTest {
+public class HostViewTest {
     private static HostView.UnitFacts unit(Consumer<SceneHost> bend) {
         return host(bend).unit().orElseThrow();
     }
@@ -124,7 +124,7 @@ class HostViewTest {
         assertThat(unit.setting("ETCD_DATA_DIR")).isEmpty();
     }
 
-    static Optional<HostView.ConfigFile> file(String text, String key, String value) {
+    public static Optional<HostView.ConfigFile> file(String text, String key, String value) {
         var settings = new TreeMap<String, String>();
         settings.put(key, value);
         return Optional.of(new HostView.ConfigFile("/etc/etcd.yml", text, settings));

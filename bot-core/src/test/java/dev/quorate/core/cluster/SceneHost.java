@@ -99,7 +99,7 @@ public final class SceneHost {
         unreached = Optional.of(new HostView.Unreached(address, evidence(), obstacle, why, instead));
     }
 
-    HostView view() {
+    public HostView view() {
         return unreached
                 .<HostView>map(view -> view)
                 .orElseGet(() -> new HostView.Reached(address, evidence(), facts()));
