@@ -1,4 +1,4 @@
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;

@@ -3,9 +3,9 @@ package dev.quorate.house;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.HaltCode;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

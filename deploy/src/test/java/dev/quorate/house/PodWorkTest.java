@@ -3,9 +3,9 @@ package dev.quorate.house;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

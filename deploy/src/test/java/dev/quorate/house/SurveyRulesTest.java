@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.assessment.backups.RestoreChoice;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

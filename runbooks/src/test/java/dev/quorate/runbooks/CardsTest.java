@@ -2,12 +2,12 @@ package dev.quorate.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.KeptCards;

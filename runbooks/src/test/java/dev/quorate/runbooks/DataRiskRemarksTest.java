@@ -2,13 +2,13 @@ package dev.quorate.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Runbook;

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.KeyPattern;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.runbooks.keys.RestoreKeys;

@@ -2,8 +2,8 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.IncomingMessage.Addressing;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.Inbox.UnfinishedMessage;
 import dev.quorate.core.run.Place;

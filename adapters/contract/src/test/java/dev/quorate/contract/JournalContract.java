@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Target;

@@ -1,7 +1,7 @@
 package dev.quorate.contract;
 
+import dev.quorate.core.port.memory.MemoryInbox;
 import dev.quorate.core.port.store.Inbox;
-import dev.quorate.core.rehearsal.MemoryInbox;
 
 /// The rehearsal's inbox meets the inbox contract, except that it does not survive its process.
 final class MemoryInboxTest extends InboxContract {

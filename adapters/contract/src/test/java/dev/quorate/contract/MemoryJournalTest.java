@@ -1,7 +1,7 @@
 package dev.quorate.contract;
 
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.AuditRecord;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 
 /// The rehearsal's journal meets the journal contract, except that it does not survive its process.
 final class MemoryJournalTest extends JournalContract {

@@ -1,7 +1,7 @@
 package dev.quorate.contract;
 
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import org.junit.jupiter.api.Tag;
 
 /// The rehearsal's outbox meets the outbox contract, except that it does not survive its process.

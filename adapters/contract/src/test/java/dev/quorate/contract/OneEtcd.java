@@ -2,7 +2,7 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;

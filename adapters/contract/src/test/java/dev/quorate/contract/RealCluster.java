@@ -1,7 +1,7 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Genesis;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;

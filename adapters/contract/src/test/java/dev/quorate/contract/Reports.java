@@ -1,15 +1,15 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.contract;
 
-import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.chat.ChatPort;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.EndpointView.Status;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView.Status;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdHttpConnection;

@@ -1,9 +1,9 @@
 package dev.quorate.etcd;
 
-import static dev.quorate.core.cluster.Clients.PatroniScope.DEFAULT_NAMESPACE;
+import static dev.quorate.core.cluster.keys.Clients.PatroniScope.DEFAULT_NAMESPACE;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.Clients;
+import dev.quorate.core.cluster.keys.Clients;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.Status;

@@ -1,8 +1,8 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.Clock;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;

@@ -1,13 +1,13 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Contents;
-import dev.quorate.core.cluster.Launch;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Usage;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.keys.Contents;
+import dev.quorate.core.cluster.keys.Usage;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.port.Clock;
 import dev.quorate.etcd.connection.BotCertificateFiles;
 import dev.quorate.etcd.connection.EtcdAccess;

@@ -1,9 +1,9 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;

@@ -1,9 +1,9 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.ReadDeadline;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ReadDeadline;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.etcd.connection.AuthTokens;

@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.KeyValueWriter;

@@ -1,14 +1,14 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.EndpointView.Current;
-import dev.quorate.core.cluster.EndpointView.NotCurrent;
-import dev.quorate.core.cluster.EndpointView.Reading;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.EndpointView.Status;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView.Current;
+import dev.quorate.core.cluster.endpoints.EndpointView.NotCurrent;
+import dev.quorate.core.cluster.endpoints.EndpointView.Reading;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.EndpointView.Status;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.ChannelLease;

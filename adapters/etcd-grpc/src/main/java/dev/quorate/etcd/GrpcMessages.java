@@ -1,14 +1,14 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.UnknownFieldSet;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;

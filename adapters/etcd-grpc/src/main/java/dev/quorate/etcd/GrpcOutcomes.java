@@ -1,12 +1,12 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.CallOutcome.NotNow;
 import dev.quorate.core.port.CallOutcome.Refused;
 import dev.quorate.core.port.CallOutcome.Unknown;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import java.time.Duration;

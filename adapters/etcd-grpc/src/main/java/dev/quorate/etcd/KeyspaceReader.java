@@ -1,10 +1,10 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.cluster.keys.KeyHistory;
+import dev.quorate.core.cluster.keys.Usage;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.port.Disk;

@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;

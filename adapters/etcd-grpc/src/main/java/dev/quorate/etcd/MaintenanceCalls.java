@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.etcd.connection.CallFailure;

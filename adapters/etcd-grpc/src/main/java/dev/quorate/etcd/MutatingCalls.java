@@ -1,11 +1,11 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDialer;

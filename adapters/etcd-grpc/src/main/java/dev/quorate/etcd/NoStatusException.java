@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import java.io.IOException;
 

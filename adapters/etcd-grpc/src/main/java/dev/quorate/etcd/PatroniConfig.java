@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.cluster.Clients.PatroniMode;
-import dev.quorate.core.cluster.Clients.PatroniScope;
+import dev.quorate.core.cluster.keys.Clients.PatroniMode;
+import dev.quorate.core.cluster.keys.Clients.PatroniScope;
 import java.util.Locale;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyReader;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyReader;
 import dev.quorate.etcd.connection.CallFailure;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;

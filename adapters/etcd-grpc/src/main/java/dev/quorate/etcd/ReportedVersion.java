@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Generation;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.etcd.connection.EtcdHttpResponse;
 import java.util.Optional;
 

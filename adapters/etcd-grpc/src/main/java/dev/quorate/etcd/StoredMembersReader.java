@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.database.StreamingMemberReader;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.NoAnswerCause;

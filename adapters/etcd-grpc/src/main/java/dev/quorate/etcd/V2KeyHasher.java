@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.data.DataHash;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

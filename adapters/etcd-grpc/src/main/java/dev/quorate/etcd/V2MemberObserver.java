@@ -1,17 +1,17 @@
 package dev.quorate.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.EndpointView.Current;
-import dev.quorate.core.cluster.EndpointView.NotCurrent;
-import dev.quorate.core.cluster.EndpointView.Reading;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.EndpointView.Status;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView.Current;
+import dev.quorate.core.cluster.endpoints.EndpointView.NotCurrent;
+import dev.quorate.core.cluster.endpoints.EndpointView.Reading;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.EndpointView.Status;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
 import dev.quorate.etcd.connection.EtcdHttpResponse;

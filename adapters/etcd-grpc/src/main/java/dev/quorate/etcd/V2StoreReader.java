@@ -1,11 +1,11 @@
 package dev.quorate.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
 import dev.quorate.etcd.connection.EtcdHttpResponse;

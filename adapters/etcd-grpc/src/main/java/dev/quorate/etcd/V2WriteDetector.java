@@ -1,8 +1,8 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.members.Url;
 import io.grpc.Deadline;
 import java.io.IOException;
 import java.time.Duration;

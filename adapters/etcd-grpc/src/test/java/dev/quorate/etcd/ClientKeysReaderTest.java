@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.Clients.PatroniMode;
-import dev.quorate.core.cluster.Clients.PatroniScope;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.keys.Clients.PatroniMode;
+import dev.quorate.core.cluster.keys.Clients.PatroniScope;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import io.etcd.jetcd.api.KVGrpc;

@@ -1,10 +1,10 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Evidence;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.testing.Await;

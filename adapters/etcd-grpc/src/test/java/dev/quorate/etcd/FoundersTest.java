@@ -3,11 +3,11 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EndpointView.Answered;
-import dev.quorate.core.cluster.EndpointView.Current;
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView.Answered;
+import dev.quorate.core.cluster.endpoints.EndpointView.Current;
+import dev.quorate.core.cluster.members.Genesis;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;

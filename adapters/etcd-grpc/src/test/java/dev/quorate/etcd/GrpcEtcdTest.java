@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdV3Contract;
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;

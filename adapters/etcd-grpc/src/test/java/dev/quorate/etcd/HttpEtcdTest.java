@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdV2Contract;
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;

@@ -3,9 +3,9 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;

@@ -2,9 +2,9 @@ package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;

@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,12 +3,12 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.assessment.members.ClientAccess;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;

@@ -2,7 +2,7 @@ package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import io.grpc.Status;
 import java.net.ConnectException;

@@ -2,8 +2,8 @@ package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Clients.PatroniMode;
-import dev.quorate.core.cluster.Clients.PatroniScope;
+import dev.quorate.core.cluster.keys.Clients.PatroniMode;
+import dev.quorate.core.cluster.keys.Clients.PatroniScope;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

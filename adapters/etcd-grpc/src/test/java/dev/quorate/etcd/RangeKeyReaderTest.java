@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyFall;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.port.EtcdCall;

@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import io.grpc.Channel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.contract.EtcdBinary;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

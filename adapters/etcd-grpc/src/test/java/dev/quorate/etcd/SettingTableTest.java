@@ -2,7 +2,7 @@ package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.versions.DroppedFlags;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingTable;
 import dev.quorate.core.settings.SettingTable.Spelling;

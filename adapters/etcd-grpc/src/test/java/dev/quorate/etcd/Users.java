@@ -1,6 +1,6 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;

@@ -5,9 +5,9 @@ import static dev.quorate.etcd.V2WriteDetector.PROOF_TIME;
 import static dev.quorate.etcd.V2WriteDetector.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.members.Url;
 import io.grpc.Deadline;
 import java.io.IOException;
 import java.time.Duration;

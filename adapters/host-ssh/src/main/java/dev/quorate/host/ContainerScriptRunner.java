@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.port.ContainerShell;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;

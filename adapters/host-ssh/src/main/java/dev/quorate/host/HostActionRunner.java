@@ -1,11 +1,11 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.host.reading.SystemdWarnings;
 import dev.quorate.host.script.ActionOutput;
 import dev.quorate.host.script.CertificateScript;

@@ -1,17 +1,17 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.HostView.Facts;
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.HostView.Reached;
-import dev.quorate.core.cluster.HostView.Unit;
-import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.HostView.Facts;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Reached;
+import dev.quorate.core.cluster.hosts.HostView.Unit;
+import dev.quorate.core.cluster.hosts.HostView.Unreached;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Evidence;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.host.reading.HostFactsParser;
 import dev.quorate.host.reading.ScriptOutput;
 import dev.quorate.host.script.HostScript;

@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostReader.JournalTail;
 import dev.quorate.host.script.HostScript;

@@ -1,8 +1,8 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.Genesis;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.quorate.core.cluster.BootFacts;
-import dev.quorate.core.cluster.MountAtBoot;
-import dev.quorate.core.cluster.MountAtBoot.Outcome;
+import dev.quorate.core.cluster.hosts.BootFacts;
+import dev.quorate.core.cluster.hosts.MountAtBoot;
+import dev.quorate.core.cluster.hosts.MountAtBoot.Outcome;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostDiagnosticsParser;
 import dev.quorate.host.reading.ScriptOutput;

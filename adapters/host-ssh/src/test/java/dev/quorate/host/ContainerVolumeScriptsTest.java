@@ -3,9 +3,9 @@ package dev.quorate.host;
 import static dev.quorate.core.testing.Await.DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodTarget;

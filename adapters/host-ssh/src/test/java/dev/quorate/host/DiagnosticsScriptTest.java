@@ -3,12 +3,12 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.EtcdProcess;
-import dev.quorate.core.cluster.HostTimes;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.cluster.PeerConnection;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.hosts.HostTimes;
+import dev.quorate.core.cluster.hosts.PeerConnection;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogLine.Source;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostDiagnosticsParser;
 import dev.quorate.host.reading.ScriptOutput;

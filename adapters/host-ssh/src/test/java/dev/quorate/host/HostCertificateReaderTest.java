@@ -2,12 +2,12 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.HostCertificates;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.TlsFiles;
-import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.hosts.HostCertificates;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.TlsFiles;
+import dev.quorate.core.cluster.hosts.TlsFiles.Use;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.script.ScriptCommand;

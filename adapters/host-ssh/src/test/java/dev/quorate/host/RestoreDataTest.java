@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.contract.SmallDisk;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Genesis;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptCommand;

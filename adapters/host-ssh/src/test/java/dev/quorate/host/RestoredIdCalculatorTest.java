@@ -2,11 +2,11 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.host.wal.WalHeader;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.ssh.SshSettings;

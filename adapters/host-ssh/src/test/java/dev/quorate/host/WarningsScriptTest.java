@@ -3,8 +3,8 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.WarningLog;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.HostLogParser;
 import dev.quorate.host.reading.ScriptOutput;

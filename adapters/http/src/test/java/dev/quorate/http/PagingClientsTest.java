@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.Pager;
 import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.http.paging.AlertmanagerClient;

@@ -2,9 +2,9 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.settings.ExecStartArguments;
+import dev.quorate.core.text.TextEscaper;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

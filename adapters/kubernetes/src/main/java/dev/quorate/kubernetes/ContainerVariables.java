@@ -2,8 +2,8 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.TextEscaper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

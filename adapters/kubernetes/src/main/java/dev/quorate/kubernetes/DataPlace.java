@@ -1,7 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.pods.PodStorage;
 import java.util.List;
 
 /// Where a directory of etcd is stored, whatever its volume is called and wherever that is mounted.

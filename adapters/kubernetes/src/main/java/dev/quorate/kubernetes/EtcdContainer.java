@@ -1,11 +1,11 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.settings.ExecStartArguments;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;

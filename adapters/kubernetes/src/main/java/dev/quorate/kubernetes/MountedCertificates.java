@@ -1,6 +1,6 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.CallOutcome;

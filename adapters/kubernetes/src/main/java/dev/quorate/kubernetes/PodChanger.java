@@ -1,8 +1,8 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.PodStorage;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.pods.PodStorage;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;

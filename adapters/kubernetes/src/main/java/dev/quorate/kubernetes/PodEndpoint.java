@@ -1,7 +1,7 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.detect.pod.PodAddress;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

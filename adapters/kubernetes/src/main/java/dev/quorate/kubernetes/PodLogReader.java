@@ -1,9 +1,9 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.WarningLog;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException;

@@ -1,10 +1,10 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.cluster.hosts.StatefulSetPod;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.plan.Action;
 import java.util.List;
 import java.util.Optional;

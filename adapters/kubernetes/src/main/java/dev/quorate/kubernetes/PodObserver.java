@@ -1,12 +1,12 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.kubernetes.api.KubernetesException;

@@ -1,9 +1,9 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Probe.Result;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.Right;
 import java.util.ArrayList;

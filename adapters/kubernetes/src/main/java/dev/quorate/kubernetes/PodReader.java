@@ -2,13 +2,13 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.kubernetes.api.KubernetesException;

@@ -1,6 +1,6 @@
 package dev.quorate.kubernetes;
 
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;

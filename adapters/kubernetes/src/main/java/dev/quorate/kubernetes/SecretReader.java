@@ -1,10 +1,10 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.KubernetesReader;

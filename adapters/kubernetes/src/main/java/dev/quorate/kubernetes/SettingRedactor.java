@@ -1,8 +1,8 @@
 package dev.quorate.kubernetes;
 
 import dev.quorate.core.mask.SecretMask;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

@@ -2,9 +2,9 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.detect.pod.PodAddress;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException;

@@ -3,8 +3,8 @@ package dev.quorate.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.cluster.StatefulSetFacts;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetFacts;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import java.util.List;
 import java.util.Optional;
 

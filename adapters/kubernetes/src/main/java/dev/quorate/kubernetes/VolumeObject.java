@@ -1,7 +1,7 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.pods.PodStorage;
 import dev.quorate.kubernetes.api.KubernetesException;
 import java.util.Optional;
 

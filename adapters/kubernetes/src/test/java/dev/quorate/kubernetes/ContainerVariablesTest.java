@@ -2,8 +2,8 @@ package dev.quorate.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Duration;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.quorate.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

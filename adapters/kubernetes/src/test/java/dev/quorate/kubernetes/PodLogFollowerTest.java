@@ -2,8 +2,8 @@ package dev.quorate.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.port.HostReader.JournalTail;
 import dev.quorate.core.testing.Await;
 import java.util.concurrent.BlockingQueue;

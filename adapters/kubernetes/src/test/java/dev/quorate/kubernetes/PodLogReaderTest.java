@@ -3,8 +3,8 @@ package dev.quorate.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;

@@ -3,7 +3,7 @@ package dev.quorate.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

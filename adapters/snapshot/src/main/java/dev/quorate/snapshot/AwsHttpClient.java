@@ -1,10 +1,10 @@
 package dev.quorate.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.text.Amounts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.quorate.snapshot;
 
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;

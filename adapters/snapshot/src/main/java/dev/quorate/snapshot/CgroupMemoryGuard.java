@@ -1,8 +1,8 @@
 package dev.quorate.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.RestoreTester;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

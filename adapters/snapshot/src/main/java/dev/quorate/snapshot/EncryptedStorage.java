@@ -1,11 +1,11 @@
 package dev.quorate.snapshot;
 
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.snapshot.SnapshotMetadata;
+import dev.quorate.core.text.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.quorate.snapshot;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.quorate.snapshot;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;

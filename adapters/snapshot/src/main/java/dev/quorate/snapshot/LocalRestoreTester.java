@@ -1,20 +1,20 @@
 package dev.quorate.snapshot;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.RestoreTester;
+import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

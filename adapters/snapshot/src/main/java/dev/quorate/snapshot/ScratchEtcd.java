@@ -2,7 +2,7 @@ package dev.quorate.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.data.DataHash;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Cancellation;

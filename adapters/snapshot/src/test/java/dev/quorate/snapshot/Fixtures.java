@@ -2,8 +2,8 @@ package dev.quorate.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.quorate.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.quorate.store;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Optional;
 

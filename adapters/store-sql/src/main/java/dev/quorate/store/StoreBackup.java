@@ -1,9 +1,9 @@
 package dev.quorate.store;
 
 import dev.quorate.core.notice.Sentences;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.store.file.PrivateFiles;
 import dev.quorate.store.file.SigningKeyFile;
 import java.io.IOException;

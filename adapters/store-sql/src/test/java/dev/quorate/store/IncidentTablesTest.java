@@ -3,8 +3,8 @@ package dev.quorate.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;

@@ -1,12 +1,12 @@
 package dev.quorate.core.advice;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package dev.quorate.core.advice;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.health.RetiredHosts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RetiredHosts;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.OpenRun;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.quorate.core.approval;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.text.Amounts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

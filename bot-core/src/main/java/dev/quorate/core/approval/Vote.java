@@ -1,6 +1,6 @@
 package dev.quorate.core.approval;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.List;

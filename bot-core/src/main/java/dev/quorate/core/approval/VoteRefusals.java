@@ -1,10 +1,10 @@
 package dev.quorate.core.approval;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.database.KeyPrefixes;
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.keyvalue.KeyPrefixes;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.time.Duration;

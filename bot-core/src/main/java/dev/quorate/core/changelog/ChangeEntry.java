@@ -1,11 +1,11 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.keys.KeySelection;
-import dev.quorate.core.keys.KubernetesObject;
-import dev.quorate.core.keys.RevertRequest;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.command.RevertRequest;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.KubernetesObject;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

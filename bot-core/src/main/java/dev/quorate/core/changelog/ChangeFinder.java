@@ -1,14 +1,14 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.KubernetesKeys;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.CrdKeys;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.keys.KubernetesKeys;
 import dev.quorate.core.database.LeasedKeys;
-import dev.quorate.core.keys.KeySelection;
-import dev.quorate.core.keys.KubernetesObject;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.KubernetesObject;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.CrdKeys;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.KubernetesValue;
 import dev.quorate.core.port.KeyChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.keys.KeySelection;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.keyvalue.ChangeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;

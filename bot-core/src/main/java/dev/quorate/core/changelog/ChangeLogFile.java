@@ -1,6 +1,6 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.members.ClusterId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

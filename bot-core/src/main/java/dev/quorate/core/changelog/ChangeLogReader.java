@@ -1,6 +1,6 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.database.ReadDeadline;
+import dev.quorate.core.keyvalue.ReadDeadline;
 import dev.quorate.core.port.Cancellation;
 import java.io.Closeable;
 import java.io.IOException;

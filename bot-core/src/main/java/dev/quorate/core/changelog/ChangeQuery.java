@@ -1,7 +1,7 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.keyvalue.ChangeKind;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.keyvalue.ChangeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

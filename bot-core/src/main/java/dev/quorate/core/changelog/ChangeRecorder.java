@@ -1,11 +1,11 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;

@@ -1,9 +1,9 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.KubernetesKeys;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.CrdKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.keys.KubernetesKeys;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.CrdKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.database.LeasedKeys;
-import dev.quorate.core.database.ReadDeadline;
+import dev.quorate.core.gate.keys.KeySelection;
 import dev.quorate.core.history.KeySpace;
-import dev.quorate.core.keys.KeySelection;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.ReadDeadline;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.KeyChange;

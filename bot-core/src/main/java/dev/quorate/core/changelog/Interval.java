@@ -1,7 +1,7 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ChangeLogState.Position;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Position;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.members.ClusterId;
 import java.time.Instant;
 
 /// One history of a cluster, as the bot has followed it without missing a revision. On another timeline the same

@@ -1,9 +1,9 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.database.LeasedKeys;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.time.Duration;

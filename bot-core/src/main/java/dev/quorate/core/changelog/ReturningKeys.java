@@ -1,11 +1,11 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ChangeLogState.Deletion;
-import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Deletion;
 import dev.quorate.core.database.KeyTable;
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.database.StoredKeys;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.cluster.ChangeLogState.Position;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Position;
 import dev.quorate.core.database.KeyTable;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.KubernetesValue;
 import dev.quorate.core.database.LeasedKeys;
-import dev.quorate.core.keys.KeySelection;
-import dev.quorate.core.keys.PastKeys;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.KubernetesValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,16 +1,16 @@
 package dev.quorate.core.clienterror;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberDatabase;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.load.ElectionHistory;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

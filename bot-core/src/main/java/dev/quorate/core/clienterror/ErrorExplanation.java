@@ -1,20 +1,20 @@
 package dev.quorate.core.clienterror;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.hosts.StaticPod;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.warnings.RecentWarnings;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.core.clienterror;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.ConfiguredSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.settings.SettingNames;

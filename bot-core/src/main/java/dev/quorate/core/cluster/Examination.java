@@ -1,5 +1,21 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.annotation.Copyable;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.hosts.ClusterCertificates;
+import dev.quorate.core.cluster.hosts.Distribution;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.OwnKeys;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.remedy.OpenRun;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

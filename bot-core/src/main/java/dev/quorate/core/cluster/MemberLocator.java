@@ -1,5 +1,9 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

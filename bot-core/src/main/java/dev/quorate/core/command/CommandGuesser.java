@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.command.CommandRanker.Match;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.HealthQuestion;

@@ -1,7 +1,7 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

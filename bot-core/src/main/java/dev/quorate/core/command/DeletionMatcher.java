@@ -1,8 +1,8 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.CrdKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.CrdKeys;
 import dev.quorate.core.question.ChangesQuestion;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.mask.SecretMask;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.BotCommand.Verb;
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.BotCommand.Verb;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

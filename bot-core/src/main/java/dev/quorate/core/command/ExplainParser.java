@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;

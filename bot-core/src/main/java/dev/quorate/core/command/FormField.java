@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.plan.Phrase;
 
 /// One argument of a command, for chats that offer forms.

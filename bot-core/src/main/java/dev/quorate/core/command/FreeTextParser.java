@@ -1,8 +1,8 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.clienterror.ErrorPaste;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.RefusalCode;

@@ -1,14 +1,14 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.BotCommand.Verb;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.BotCommand.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,7 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
@@ -13,6 +12,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.question.SettingQuestion;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

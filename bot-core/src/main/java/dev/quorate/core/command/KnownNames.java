@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

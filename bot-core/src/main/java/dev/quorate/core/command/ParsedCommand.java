@@ -1,12 +1,12 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.clienterror.ErrorPaste;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.BotCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

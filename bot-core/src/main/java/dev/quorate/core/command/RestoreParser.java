@@ -1,9 +1,9 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.keyvalue.ChangeKind;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.question.ChangesQuestion;

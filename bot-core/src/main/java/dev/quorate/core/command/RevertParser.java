@@ -1,8 +1,7 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.keys.RevertRequest;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.keyvalue.ChangeKind;
 import dev.quorate.core.plan.Ask;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.clienterror.ErrorPaste;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;

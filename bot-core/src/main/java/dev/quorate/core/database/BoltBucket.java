@@ -1,5 +1,6 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.keyvalue.ReadDeadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

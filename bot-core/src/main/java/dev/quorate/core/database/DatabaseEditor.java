@@ -1,6 +1,8 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.text.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,12 +1,13 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.StoredMembership;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.data.StoredMembership;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

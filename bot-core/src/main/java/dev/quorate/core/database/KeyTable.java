@@ -1,5 +1,7 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.LongHashSet;
 import java.io.IOException;
 
 /// A number for each of at most [KeyNameSet#MAX_KEYS] keys, in 16 MiB at most. A key is given as the hash of its name.

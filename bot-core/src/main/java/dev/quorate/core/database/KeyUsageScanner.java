@@ -1,7 +1,9 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.Usage;
+import dev.quorate.core.keyvalue.LongHashSet;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;

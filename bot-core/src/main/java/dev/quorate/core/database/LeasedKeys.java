@@ -1,5 +1,7 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.LongHashSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

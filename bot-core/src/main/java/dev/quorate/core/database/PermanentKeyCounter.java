@@ -1,6 +1,7 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.KubernetesKeys;
+import dev.quorate.core.cluster.keys.KubernetesKeys;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.cluster.keys.Usage;
+import dev.quorate.core.keyvalue.KeyPrefixes;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

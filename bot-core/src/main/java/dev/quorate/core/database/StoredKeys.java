@@ -1,5 +1,7 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;

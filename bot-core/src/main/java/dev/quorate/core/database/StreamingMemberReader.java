@@ -1,6 +1,6 @@
 package dev.quorate.core.database;
 
-import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.data.StoredMembers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

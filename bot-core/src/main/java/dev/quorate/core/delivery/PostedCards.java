@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.layout.FullPlanLayout;

@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.PlanProof.Basis;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.delivery.channel.ChannelMetadata;
 import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.channel.Edit;
@@ -17,7 +17,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.chat.PlanCheck;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;

@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDecorator;
@@ -11,10 +11,10 @@ import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.chat.MessageHandler;
+import dev.quorate.core.port.chat.PlanCheck;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;

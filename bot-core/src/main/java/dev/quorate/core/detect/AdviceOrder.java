@@ -1,6 +1,6 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.host.UnreachableHostDetector;

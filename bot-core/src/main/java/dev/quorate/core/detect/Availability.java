@@ -1,9 +1,9 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.members.ListDifference;
 import dev.quorate.core.finding.Finding;

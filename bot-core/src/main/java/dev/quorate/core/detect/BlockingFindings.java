@@ -1,7 +1,7 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.certificates.CaTrustDetector;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.certificates.CertificateExpiryDetector;

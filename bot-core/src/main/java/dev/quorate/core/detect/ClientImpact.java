@@ -1,15 +1,15 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.Clients.PatroniMode;
-import dev.quorate.core.cluster.Clients.PatroniScope;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.keys.Clients.PatroniMode;
+import dev.quorate.core.cluster.keys.Clients.PatroniScope;
 import dev.quorate.core.detect.facts.ClientRestarts;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;

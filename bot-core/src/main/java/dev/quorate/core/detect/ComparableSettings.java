@@ -1,8 +1,8 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;

@@ -1,17 +1,17 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.start.StartGate;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.OpenRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

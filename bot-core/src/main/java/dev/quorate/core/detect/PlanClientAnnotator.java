@@ -1,9 +1,8 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.ClientImpact.Interruption;
 import dev.quorate.core.detect.ClientImpact.Rollback;
 import dev.quorate.core.plan.Action;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.stream.Stream;
 

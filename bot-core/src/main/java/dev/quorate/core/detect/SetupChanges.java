@@ -1,19 +1,19 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostTimes;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostTimes;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.host.LoggedFaultCheck;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.certificates.MemberCertificate;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;

@@ -1,12 +1,12 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Optional;
 import java.util.stream.Stream;
 

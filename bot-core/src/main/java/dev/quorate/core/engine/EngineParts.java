@@ -4,7 +4,7 @@ import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.runner.ManagedCluster;

@@ -1,7 +1,8 @@
 package dev.quorate.core.finding;
 
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.logs.LogLine;
 import java.time.Instant;
+
 /// One piece of evidence: a log line or a number, with the time at which it was logged or read.
 ///
 /// - `quoted`: the text comes from a host or from etcd, and is never shown as the bot's own words

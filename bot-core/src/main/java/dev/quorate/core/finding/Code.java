@@ -1,6 +1,6 @@
 package dev.quorate.core.finding;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,9 @@
 package dev.quorate.core.finding;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Copyable;
+import dev.quorate.core.annotation.Copyable;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,8 @@
 package dev.quorate.core.finding;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,11 @@
 package dev.quorate.core.finding;
 
-import dev.quorate.core.cluster.Copyable;
+import dev.quorate.core.annotation.Copyable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 /// An answer about a cluster, without any chat's markup.
 ///
 /// - `findings`: those that the rows speak of, for programs

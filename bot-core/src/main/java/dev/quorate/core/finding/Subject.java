@@ -1,6 +1,7 @@
 package dev.quorate.core.finding;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
+
 /// What a finding is about. With the code, it tells whether two observations found the same thing.
 
 public sealed interface Subject {

@@ -1,12 +1,10 @@
 package dev.quorate.core.fingerprint;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberFact;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import java.util.List;
 
 /// Answers questions about one fact that differs between two observations.

@@ -1,10 +1,8 @@
 package dev.quorate.core.fingerprint;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberFact;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

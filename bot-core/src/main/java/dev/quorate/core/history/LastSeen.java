@@ -1,6 +1,6 @@
 package dev.quorate.core.history;
 
-import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.data.Sighting;
 import java.time.Instant;
 
 /// The data that a repair should keep: the history that an open loss has ended, or else the present one.

@@ -1,14 +1,14 @@
 package dev.quorate.core.history;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.annotation.Copyable;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copyable;
-import dev.quorate.core.cluster.DataTrail;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.past.DataTrail;
+import dev.quorate.core.cluster.past.HistoryBreak;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.quorate.core.history;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.past.HistoryBreak;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.core.history;
 
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.StoredChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.quorate.core.history;
 
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.data.V2Store;
 import java.util.Optional;
 import java.util.Set;
 

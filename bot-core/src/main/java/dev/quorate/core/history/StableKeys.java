@@ -1,6 +1,6 @@
 package dev.quorate.core.history;
 
-import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.data.StoredChange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.quorate.core.incident;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.IncidentEvent.Acknowledged;
 import dev.quorate.core.incident.IncidentEvent.Assessed;
 import dev.quorate.core.incident.IncidentEvent.Called;
@@ -10,6 +9,7 @@ import dev.quorate.core.incident.IncidentEvent.Opened;
 import dev.quorate.core.incident.IncidentEvent.PlanAsked;
 import dev.quorate.core.incident.IncidentEvent.Reminded;
 import dev.quorate.core.incident.IncidentEvent.Returned;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

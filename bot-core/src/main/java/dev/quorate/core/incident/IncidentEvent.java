@@ -1,6 +1,6 @@
 package dev.quorate.core.incident;
 
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.List;

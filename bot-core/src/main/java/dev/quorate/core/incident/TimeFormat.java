@@ -1,6 +1,6 @@
 package dev.quorate.core.incident;
 
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.incident.Incident;
@@ -8,8 +8,8 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Watch;

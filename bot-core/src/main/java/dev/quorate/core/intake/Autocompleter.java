@@ -1,9 +1,9 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.DroppedFlags;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.MomentWords;

@@ -1,11 +1,11 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.changelog.ChangeEntry;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.CrdKeys;
-import dev.quorate.core.keys.KeySelection;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.CrdKeys;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.TreeMap;

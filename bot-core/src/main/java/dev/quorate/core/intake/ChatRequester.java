@@ -2,15 +2,15 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.Requester;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.runner.RunQueue;
 import java.util.List;
 import java.util.Optional;

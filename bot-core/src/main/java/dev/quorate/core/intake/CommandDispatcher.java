@@ -3,7 +3,7 @@ package dev.quorate.core.intake;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.runner.ApproverVerifier;

@@ -1,8 +1,8 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.approval.ApprovalDecision;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
@@ -11,15 +11,15 @@ import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
+import dev.quorate.core.text.TextEscaper;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

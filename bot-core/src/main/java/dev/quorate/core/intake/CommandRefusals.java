@@ -2,7 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 
 /// The refusals that several commands share.
 final class CommandRefusals {

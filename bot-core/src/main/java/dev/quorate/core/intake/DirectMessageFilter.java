@@ -3,8 +3,8 @@ package dev.quorate.core.intake;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

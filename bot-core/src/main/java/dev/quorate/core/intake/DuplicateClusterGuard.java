@@ -1,7 +1,7 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;

@@ -1,13 +1,13 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

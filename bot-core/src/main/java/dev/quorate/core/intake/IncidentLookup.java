@@ -1,6 +1,6 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.Episode;
@@ -8,7 +8,7 @@ import dev.quorate.core.notice.HistoryText;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.plan.Digest;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;

@@ -1,6 +1,6 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.recording.Notifier;

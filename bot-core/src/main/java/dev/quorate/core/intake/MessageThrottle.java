@@ -1,12 +1,12 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

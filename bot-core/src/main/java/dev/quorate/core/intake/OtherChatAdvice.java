@@ -2,15 +2,15 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.ApproverVerifier;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RecheckText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;

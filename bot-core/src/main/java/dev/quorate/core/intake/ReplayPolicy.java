@@ -2,7 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 
 /// Whether a command still counts when a bot receives it late, or a second time.
 public enum ReplayPolicy {

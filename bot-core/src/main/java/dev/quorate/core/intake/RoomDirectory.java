@@ -1,11 +1,11 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
 import java.util.Collection;

@@ -13,9 +13,9 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.text.Sha256;
 import java.io.UncheckedIOException;
 
 /// The stored form of a value: exactly its record components, in order, with a `kind` where the type can vary.

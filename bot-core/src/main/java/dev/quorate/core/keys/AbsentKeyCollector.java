@@ -1,8 +1,10 @@
 package dev.quorate.core.keys;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.KeyNameSet;
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
 import java.io.IOException;

@@ -1,13 +1,16 @@
 package dev.quorate.core.keys;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.command.RevertRequest;
 import dev.quorate.core.database.KeyTable;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.KubernetesValue;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

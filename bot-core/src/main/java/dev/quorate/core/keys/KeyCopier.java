@@ -1,10 +1,15 @@
 package dev.quorate.core.keys;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.gate.keys.HistoryKeySource;
+import dev.quorate.core.gate.keys.KeyFile;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.KubernetesGuard;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.KubernetesValue;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;

@@ -1,11 +1,14 @@
 package dev.quorate.core.keys;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.gate.keys.KeyFile;
+import dev.quorate.core.gate.keys.KeyFolder;
+import dev.quorate.core.gate.keys.KubernetesGuard;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.KeyValueWriter;
+import dev.quorate.core.text.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

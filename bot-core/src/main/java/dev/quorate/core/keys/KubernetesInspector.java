@@ -1,13 +1,17 @@
 package dev.quorate.core.keys;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.DeletedKeys.Caveat;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.KubernetesKeys;
-import dev.quorate.core.database.KubernetesValue;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.DeletedKeys.Caveat;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.keys.KubernetesKeys;
+import dev.quorate.core.gate.keys.KeyFile;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.KindCounts;
+import dev.quorate.core.gate.keys.KubernetesObject;
+import dev.quorate.core.keyvalue.KubernetesValue;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,14 @@
 package dev.quorate.core.keys;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyNameSet;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.database.KeyTable;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.database.StoredKeys;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ReadDeadline;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueReader;

@@ -2,13 +2,13 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.TerminalApproval;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PodNames;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 

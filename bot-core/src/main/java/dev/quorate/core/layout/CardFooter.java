@@ -2,8 +2,8 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.TerminalApproval;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.text.Utc;
 
 /// The footer of a card: the ids of the plan and the run, and the command to type instead of a click.
 public final class CardFooter {

@@ -2,8 +2,8 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.TextEscaper;
 
 /// A card in a few words, the state first.
 public final class CardHeadline {

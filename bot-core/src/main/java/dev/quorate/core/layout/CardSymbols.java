@@ -1,12 +1,13 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+
 /// The few symbols of a card. Each stands next to words that say the same.
 
 public final class CardSymbols {

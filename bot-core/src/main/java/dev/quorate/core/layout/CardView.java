@@ -1,13 +1,13 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Copyable;
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.PodNames;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PlanPlainText;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

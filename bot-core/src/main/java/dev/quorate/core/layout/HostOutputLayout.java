@@ -1,13 +1,13 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.ParsedLine;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.logs.ParsedLine;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.PodNames;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

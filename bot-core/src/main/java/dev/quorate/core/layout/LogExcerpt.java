@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.run.OutputGapMarker;
+import dev.quorate.core.text.Amounts;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

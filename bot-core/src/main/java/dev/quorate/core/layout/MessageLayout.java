@@ -1,8 +1,8 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Copyable;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

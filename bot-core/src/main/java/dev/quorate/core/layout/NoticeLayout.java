@@ -1,9 +1,9 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,17 +1,18 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /// The steps of a card: a row for each phase, in which each step has its number and its label.
 
 public record PhaseRows(Card card) {

@@ -1,12 +1,12 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 
 /// About how long a plan runs: a time for each step, and the database's size for each step that reads or sends it.

@@ -1,12 +1,11 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.PlanClientAnnotator;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -19,6 +18,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

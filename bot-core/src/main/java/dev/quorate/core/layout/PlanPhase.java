@@ -1,6 +1,6 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.layout.StepLabel.StepRole;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RestartCheck;

@@ -1,7 +1,6 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.notice.DataLossText;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Action;
@@ -10,6 +9,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

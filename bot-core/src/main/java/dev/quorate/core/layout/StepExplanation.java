@@ -1,12 +1,12 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.shell.Commands;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;

@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.mask.SecretMask;
+import dev.quorate.core.text.Sha256;
 
 /// A text file for the thread, without secrets.
 public record TextAttachment(String fileName, String title, String text) {

@@ -1,6 +1,6 @@
 package dev.quorate.core.network;
 
-import dev.quorate.core.cluster.NoProxyList;
+import dev.quorate.core.cluster.hosts.NoProxyList;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -1,6 +1,6 @@
 package dev.quorate.core.network;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.run.RunProgress;

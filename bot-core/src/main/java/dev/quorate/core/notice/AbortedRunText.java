@@ -1,15 +1,15 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunProgress;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;

@@ -1,10 +1,10 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.TimeFormat;
+import dev.quorate.core.text.Amounts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,20 +1,20 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

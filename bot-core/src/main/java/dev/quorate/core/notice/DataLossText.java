@@ -1,7 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -9,6 +8,7 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.MeasuredLoss;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Utc;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

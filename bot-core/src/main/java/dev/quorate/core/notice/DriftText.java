@@ -1,11 +1,11 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Fingerprint.Difference;
-import dev.quorate.core.cluster.MemberFact;
+import dev.quorate.core.fingerprint.Fingerprint;
+import dev.quorate.core.fingerprint.Fingerprint.Difference;
 import dev.quorate.core.fingerprint.FingerprintReader;
+import dev.quorate.core.fingerprint.MemberFact;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.text.Amounts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberFact;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.detect.Availability;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
+import dev.quorate.core.fingerprint.MemberFact;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;

@@ -1,9 +1,9 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 

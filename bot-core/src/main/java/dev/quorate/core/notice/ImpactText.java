@@ -1,11 +1,11 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.incident.TimeFormat;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

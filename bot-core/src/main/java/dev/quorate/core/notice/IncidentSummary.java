@@ -1,7 +1,5 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
@@ -10,6 +8,9 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

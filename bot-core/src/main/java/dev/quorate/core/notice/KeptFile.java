@@ -1,6 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;

@@ -1,8 +1,8 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;

@@ -1,13 +1,14 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

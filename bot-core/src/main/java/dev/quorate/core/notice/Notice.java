@@ -2,12 +2,12 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.TerminalApproval;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;

@@ -1,12 +1,12 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.shell.Commands;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.StringJoiner;

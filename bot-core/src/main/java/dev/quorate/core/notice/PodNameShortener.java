@@ -1,12 +1,12 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// Applies [PodNames] to the bot's own words in a message. Subjects, quoted lines and lines for a shell stay.

@@ -1,11 +1,11 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;

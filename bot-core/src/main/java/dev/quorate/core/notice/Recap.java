@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,12 +1,12 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.StateDrift;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 

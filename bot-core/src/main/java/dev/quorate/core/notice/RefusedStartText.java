@@ -1,9 +1,9 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.assessment.safety.StartVerdict;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,9 +1,9 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

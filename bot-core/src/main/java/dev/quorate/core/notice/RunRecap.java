@@ -1,16 +1,16 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.incident.TimeFormat;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

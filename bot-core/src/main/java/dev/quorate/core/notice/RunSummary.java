@@ -1,10 +1,10 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.backups.KeptCopies;
+import dev.quorate.core.assessment.health.DataExtent;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataExtent;
-import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;

@@ -1,6 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;

@@ -1,13 +1,12 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.UnitCommands;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.UnitCommands;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Mask;
@@ -15,6 +14,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.run.RunProgress;
 import java.util.HashSet;
 import java.util.List;

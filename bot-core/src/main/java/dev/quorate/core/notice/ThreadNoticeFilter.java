@@ -2,11 +2,11 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.TerminalApproval;
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

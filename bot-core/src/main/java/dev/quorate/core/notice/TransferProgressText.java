@@ -1,6 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.upgrade.ReleaseReport;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeVerdict;

@@ -1,11 +1,11 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Clients;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.keys.KeyHistory;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,16 +1,16 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.health.MemberData;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.detect.members.ListDifference;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

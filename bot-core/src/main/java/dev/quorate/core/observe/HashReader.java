@@ -1,13 +1,13 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.MemberData;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;

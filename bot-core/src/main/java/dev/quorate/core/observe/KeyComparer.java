@@ -1,12 +1,12 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.health.MemberData;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.OwnKeys;
+import dev.quorate.core.cluster.keys.OwnKeys;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.history.KeyVersion;
 import dev.quorate.core.port.EtcdReader;

@@ -1,9 +1,9 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.MemberData;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.MemberData;
+import dev.quorate.core.assessment.health.SplitBrain;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;

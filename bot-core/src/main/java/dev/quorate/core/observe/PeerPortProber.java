@@ -1,12 +1,12 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BlockedPort;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.BlockedPort;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.ServingMemberDetector;
 import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.PeerPaths;

@@ -1,8 +1,8 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Readiness;

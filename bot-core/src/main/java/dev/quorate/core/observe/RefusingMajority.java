@@ -1,6 +1,6 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.observe.access.ClusterReader;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Evidence;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.HostNames;
 import dev.quorate.core.observe.access.RecentTimeouts;

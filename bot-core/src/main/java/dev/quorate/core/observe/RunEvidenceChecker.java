@@ -1,19 +1,19 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.MemberData;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.StableKeys;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.backups.KeptCopies;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.data.AsideCopy;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;

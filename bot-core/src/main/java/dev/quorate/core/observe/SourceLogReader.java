@@ -1,11 +1,11 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.cluster.data.AsideCopy;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Supervisor;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.WalResult;
 import java.time.Duration;

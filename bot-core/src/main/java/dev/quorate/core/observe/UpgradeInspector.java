@@ -1,17 +1,17 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.V2Store;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.core.upgrade.TargetRelease;
 import dev.quorate.core.upgrade.UpgradeCheck;
 import dev.quorate.core.upgrade.UpgradeVerdict;

@@ -1,8 +1,8 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.health.MemberData;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.MetricsUrls;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.cluster.Vitals.Part;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.endpoints.Vitals.Part;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.MetricsUrls;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.port.CallOutcome;
 import java.time.Duration;
 

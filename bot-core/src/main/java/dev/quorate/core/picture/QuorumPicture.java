@@ -1,12 +1,12 @@
 package dev.quorate.core.picture;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.picture.TimelineLane.Segment;
 import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.core.picture;
 
-import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEntry;

@@ -1,6 +1,6 @@
 package dev.quorate.core.picture;
 
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.quorate.core.picture;
 
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberFact;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
+import dev.quorate.core.fingerprint.MemberFact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.Stray;
+import dev.quorate.core.assessment.members.UnstartedMember;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.Stray;
-import dev.quorate.core.cluster.UnstartedMember;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.past.Lineage;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,13 +1,13 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

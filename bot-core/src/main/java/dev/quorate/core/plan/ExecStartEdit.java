@@ -1,10 +1,10 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.assessment.hosts.Repairs;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.assessment.hosts.Repairs;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Repairs;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.regex.Pattern;

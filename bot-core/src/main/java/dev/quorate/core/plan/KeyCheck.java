@@ -1,9 +1,9 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.hosts.MemberQuota;
+import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberDatabase;
-import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.assessment.backups.RestoreChoice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Optional;
 
 /// Keeps `restore cluster from latest` from guessing on which side of a loss the right data is.

@@ -1,6 +1,6 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 
 /// The commands that keep a unit down until the next boot: an empty unit file in a directory that takes precedence
 /// over `/etc`. `systemctl mask --runtime` writes to one with lower precedence, so it has no effect on unit files in

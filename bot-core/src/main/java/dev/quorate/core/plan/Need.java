@@ -1,8 +1,8 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Url;
 
 /// A precondition of an action. A Probe is a need that one host can answer as it stands; [Trial]
 /// turns the others into probes, or answers them from an observation.

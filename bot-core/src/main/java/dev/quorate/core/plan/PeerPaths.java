@@ -1,15 +1,15 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BlockedPort;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.TrustedMemberList;
+import dev.quorate.core.assessment.members.UnstartedMember;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.UnstartedMember;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.BlockedPort;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

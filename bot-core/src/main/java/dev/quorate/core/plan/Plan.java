@@ -1,13 +1,13 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.versions.Generation;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.fingerprint.Fingerprint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

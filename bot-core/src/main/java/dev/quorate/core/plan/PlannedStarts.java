@@ -1,11 +1,11 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartRequest.Kind;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartRequest.Kind;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.fingerprint.FingerprintReader;
 import java.util.HashSet;
 import java.util.List;

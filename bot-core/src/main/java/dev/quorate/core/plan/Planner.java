@@ -1,7 +1,7 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.Optional;
 
 /// Plans a command without posting it, so that the advisor offers no command that would be refused. It changes

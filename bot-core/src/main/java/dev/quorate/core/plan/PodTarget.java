@@ -1,6 +1,6 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 
 /// The pod that a plan works on.
 ///

@@ -1,8 +1,8 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.versions.VersionEffect;
 
 /// What people read about a probe.
 final class ProbeText {

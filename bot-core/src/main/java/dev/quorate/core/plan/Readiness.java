@@ -1,7 +1,7 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.stream.Collectors;
 

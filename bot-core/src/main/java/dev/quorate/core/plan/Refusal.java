@@ -1,6 +1,6 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.remedy.Remedy;
 
 /// An expected refusal: what was not done and why, in whole sentences, and what the reader can do next.
 public record Refusal(RefusalCode code, String what, String why, Remedy remedy) implements Planned {

@@ -1,8 +1,8 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
 import java.util.Locale;
 
 /// The kind of a [Refusal]. Scripts and tests go by it, so the refusal's words can be changed freely. An `id()` never

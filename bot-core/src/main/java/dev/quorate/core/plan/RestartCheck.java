@@ -1,14 +1,14 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Set;
 
 /// One operation: turns a request and an observation into a Plan or a Refusal. It is pure: no I/O, no clock, no

@@ -1,12 +1,12 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.UnitCommands;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.UnitCommands;
 import dev.quorate.core.settings.ManifestEdits;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BlockedMember;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.hosts.MemberQuota;
+import dev.quorate.core.assessment.members.BlockedMember;
+import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberDatabase;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.MemberQuota;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;

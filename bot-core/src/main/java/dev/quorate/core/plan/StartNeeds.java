@@ -1,12 +1,12 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StartTrial;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.SystemdUnit;
-import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StartTrial;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.hosts.TlsFiles;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

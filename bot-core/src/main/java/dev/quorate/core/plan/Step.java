@@ -1,7 +1,7 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.assessment.hosts.VersionStep;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.Collections;
 import java.util.List;
 

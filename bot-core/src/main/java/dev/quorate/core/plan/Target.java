@@ -1,9 +1,9 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,16 +1,16 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.UnstartedMember;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.UnstartedMember;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Readiness.Obstacle;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

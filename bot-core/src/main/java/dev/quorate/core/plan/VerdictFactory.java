@@ -1,13 +1,13 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.plan.Ask;
@@ -9,6 +8,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.remedy.BotCommand;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,12 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -16,6 +14,8 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

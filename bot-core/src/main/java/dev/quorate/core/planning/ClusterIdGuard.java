@@ -1,25 +1,25 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.assessment.backups.V2Backups;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.RestoredData;
+import dev.quorate.core.assessment.health.SplitBrain;
+import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Continuity;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoredData;
-import dev.quorate.core.cluster.SplitBrain;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.Continuity;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.detect.loss.RebuildAdvice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Optional;
 
 /// Detects a different cluster under a known name: the endpoints are wrong, two clusters share hosts, or the cluster

@@ -1,14 +1,14 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.InformalDecision;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

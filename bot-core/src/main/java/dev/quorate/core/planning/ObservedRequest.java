@@ -1,7 +1,7 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.observe.PreflightRunner;

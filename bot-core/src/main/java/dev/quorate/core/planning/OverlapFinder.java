@@ -2,10 +2,10 @@ package dev.quorate.core.planning;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;

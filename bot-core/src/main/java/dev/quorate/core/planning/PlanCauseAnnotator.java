@@ -1,14 +1,11 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.FailedReads;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.HostFinder;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Plan;
@@ -16,6 +13,9 @@ import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,10 +1,9 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.hosts.Distribution;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Question;
@@ -18,6 +17,7 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.KeyWorkQueue;
+import dev.quorate.core.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,11 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.hosts.Distribution;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -22,6 +21,7 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Trial;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

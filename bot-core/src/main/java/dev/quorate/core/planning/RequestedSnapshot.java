@@ -1,10 +1,9 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
@@ -13,6 +12,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.IoErrorText;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,12 +1,11 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyNameSet;
-import dev.quorate.core.database.ReadDeadline;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.keys.RestoreComparer;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.ReadDeadline;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -14,6 +13,7 @@ import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.KeyWorkQueue;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Probe;

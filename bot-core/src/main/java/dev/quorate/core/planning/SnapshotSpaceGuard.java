@@ -1,6 +1,5 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.Plan;
@@ -13,6 +12,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.runner.TransferProgress;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 
 /// Checks, before anybody approves a plan, that the bot's own disk has space for the plan's first snapshot.

@@ -1,9 +1,8 @@
 package dev.quorate.core.planning;
 
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PlanByHand;
@@ -19,6 +18,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.runner.PlanWalk;
 import java.util.List;
 import java.util.StringJoiner;

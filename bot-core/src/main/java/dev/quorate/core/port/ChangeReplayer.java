@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.ClusterId;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;

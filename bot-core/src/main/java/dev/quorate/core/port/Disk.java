@@ -1,6 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
+
 /// The disk on which the bot keeps what it must not lose: its audit record and the snapshots of the clusters.
 
 public interface Disk {

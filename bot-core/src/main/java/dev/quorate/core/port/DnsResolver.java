@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 
 /// A mutating call to etcd's API with every id resolved.
 public sealed interface EtcdCall {

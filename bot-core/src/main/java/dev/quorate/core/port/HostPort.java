@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.plan.Action;
 import java.time.Duration;
 import java.util.Optional;

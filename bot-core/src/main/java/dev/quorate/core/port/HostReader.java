@@ -1,15 +1,15 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostCertificates;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostCertificates;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.WarningLog;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;

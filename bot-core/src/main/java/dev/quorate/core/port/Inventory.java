@@ -1,10 +1,10 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.Distribution;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

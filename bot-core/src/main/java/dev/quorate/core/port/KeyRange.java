@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
 
 /// The keys from `from` up to, but without, `end`. A key has one character for each of its bytes.
 public record KeyRange(String from, String end) {

@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

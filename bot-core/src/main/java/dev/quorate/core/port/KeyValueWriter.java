@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

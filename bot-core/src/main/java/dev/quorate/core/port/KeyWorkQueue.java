@@ -1,8 +1,8 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.database.KeyNameSet;
-import dev.quorate.core.database.ReadDeadline;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.ReadDeadline;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

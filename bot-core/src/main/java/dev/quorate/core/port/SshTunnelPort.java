@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView.DataDirectory;
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostView.DataDirectory;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;

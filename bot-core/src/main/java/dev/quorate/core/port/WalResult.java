@@ -1,8 +1,8 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.cluster.V2Writes;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.V2Writes;
 import java.util.Optional;
 
 /// The result of reading a stopped member's raft log and the quickly readable part of its database.

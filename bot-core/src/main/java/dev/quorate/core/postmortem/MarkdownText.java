@@ -1,6 +1,6 @@
 package dev.quorate.core.postmortem;
 
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

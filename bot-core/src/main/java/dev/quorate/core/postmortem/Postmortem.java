@@ -1,7 +1,5 @@
 package dev.quorate.core.postmortem;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Service;
@@ -11,6 +9,8 @@ import dev.quorate.core.notice.Episode;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.Recap;
 import dev.quorate.core.notice.RunRecap;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

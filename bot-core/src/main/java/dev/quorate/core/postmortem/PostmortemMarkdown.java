@@ -1,10 +1,10 @@
 package dev.quorate.core.postmortem;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.RunRecap;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.picture.QuorumTable;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,6 @@
 package dev.quorate.core.postmortem;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
@@ -14,6 +13,7 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,11 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.detect.certificates.CertificateExpiry.Kind;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -19,6 +18,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,11 +1,11 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.keyvalue.ChangeKind;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;

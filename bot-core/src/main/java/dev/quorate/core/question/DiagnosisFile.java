@@ -1,17 +1,18 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 /// All of one observation, as one file for a colleague or a bug report. Settings are listed by name, never
 /// copied wholesale, because a unit's environment may hold secrets that the bot does not know.
 

@@ -1,12 +1,10 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.DataComparison;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Finding;
@@ -20,6 +18,8 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

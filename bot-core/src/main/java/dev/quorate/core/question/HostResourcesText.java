@@ -1,11 +1,11 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

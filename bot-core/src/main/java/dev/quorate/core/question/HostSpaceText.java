@@ -1,18 +1,18 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.DiskUsage;
 import dev.quorate.core.detect.load.HeavyClientDetector;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

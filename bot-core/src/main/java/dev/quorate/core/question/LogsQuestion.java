@@ -1,12 +1,10 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -15,6 +13,8 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

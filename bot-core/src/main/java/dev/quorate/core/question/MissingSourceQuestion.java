@@ -2,9 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.finding.Question;
@@ -15,6 +13,8 @@ import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,9 +1,8 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -14,6 +13,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

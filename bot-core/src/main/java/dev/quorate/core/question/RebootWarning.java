@@ -1,8 +1,8 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.detect.reboot.RebootGate;

@@ -1,13 +1,13 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.members.ReachabilityText;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.ReachabilityText;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

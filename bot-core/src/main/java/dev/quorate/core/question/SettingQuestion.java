@@ -1,12 +1,11 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Capability;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.detect.facts.ConfiguredSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -22,6 +21,7 @@ import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingRequest;
 import dev.quorate.core.settings.SettingUnits;
 import dev.quorate.core.settings.SettingWriter;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.hosts.MemberQuota;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.ConfiguredSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.settings.GoIntegers;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingValues;
 import dev.quorate.core.settings.SettingWriter;
+import dev.quorate.core.text.Amounts;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,12 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Launch;
-import dev.quorate.core.cluster.StatefulSetFacts;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.pods.StatefulSetFacts;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRiskDetector;
 import dev.quorate.core.detect.pod.PreStopHook;
@@ -15,6 +14,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,7 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.Vitals;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -10,6 +9,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

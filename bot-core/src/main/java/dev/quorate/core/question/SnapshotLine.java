@@ -1,12 +1,12 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberAgreement;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.snapshots.MemberAgreement;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 import java.util.StringJoiner;
 

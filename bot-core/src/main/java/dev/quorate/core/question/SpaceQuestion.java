@@ -1,12 +1,11 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BlockedMember;
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.BlockedMember;
+import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberDatabase;
-import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.cluster.keys.Usage;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.detect.data.CompactionAdvice;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.FindingText;
@@ -17,6 +16,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,11 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
@@ -14,6 +13,7 @@ import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.members.MissingMembersDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 
 /// The first line of `health` and `diagnose`: what clients get from the cluster now.

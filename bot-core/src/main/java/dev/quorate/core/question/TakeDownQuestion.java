@@ -1,10 +1,9 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

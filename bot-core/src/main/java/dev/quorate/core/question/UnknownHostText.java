@@ -1,12 +1,12 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.text.Amounts;
 import java.util.stream.Collectors;
 
 /// Says that a word means nobody, and who there is.

@@ -1,16 +1,16 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.FailedCure;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;

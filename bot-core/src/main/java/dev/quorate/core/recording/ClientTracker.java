@@ -1,11 +1,11 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Continuity;
-import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Continuity;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
 import dev.quorate.core.observe.ClientsReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;

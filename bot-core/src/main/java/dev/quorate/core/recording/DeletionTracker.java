@@ -1,15 +1,15 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.backups.KeyLoss;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.RecordedSnapshotUses.NoticedDeletion;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyFall;
+import dev.quorate.core.cluster.keys.KeyHistory;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.NoticedDeletion;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.store.AuditRecord;

@@ -1,7 +1,7 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.access.ClusterReader;

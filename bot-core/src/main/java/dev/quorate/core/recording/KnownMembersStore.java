@@ -1,7 +1,7 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.KnownMembers;
 import dev.quorate.core.port.store.AuditRecord;

@@ -1,15 +1,15 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.DataTrail;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.PlannedStop;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.RecordedSnapshotUses;
-import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
-import dev.quorate.core.cluster.RecordedSnapshotUses.GivenUpHistory;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.DataTrail;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.past.PlannedStop;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.ApprovedDeletion;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.GivenUpHistory;
+import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;

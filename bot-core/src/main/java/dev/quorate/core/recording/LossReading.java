@@ -1,10 +1,10 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.past.HistoryBreak;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.LostHistory;
 import dev.quorate.core.observe.HistoryChecker;

@@ -1,6 +1,6 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.DataTrail;
+import dev.quorate.core.cluster.past.DataTrail;
 import dev.quorate.core.history.LostHistory;
 import dev.quorate.core.observe.HistoryChecker;
 import java.time.Duration;

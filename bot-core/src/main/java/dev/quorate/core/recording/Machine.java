@@ -1,7 +1,7 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.text.Sha256;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,6 +1,5 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
@@ -10,14 +9,15 @@ import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.PlanCheck;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

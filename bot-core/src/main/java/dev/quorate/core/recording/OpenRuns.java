@@ -1,11 +1,11 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.remedy.OpenRun;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;

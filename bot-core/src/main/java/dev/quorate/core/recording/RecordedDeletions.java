@@ -1,11 +1,11 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
-import dev.quorate.core.cluster.RecordedSnapshotUses.ApprovedDeletion;
-import dev.quorate.core.cluster.RecordedSnapshotUses.GivenUpHistory;
-import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
-import dev.quorate.core.keys.KeyFolder;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.AcceptedDeletion;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.ApprovedDeletion;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.GivenUpHistory;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.PlannedDeletion;
+import dev.quorate.core.gate.keys.KeyFolder;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;

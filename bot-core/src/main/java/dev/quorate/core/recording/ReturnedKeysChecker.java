@@ -1,15 +1,15 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.HistoryBreak;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.core.detect.survey.MissingDataRestores;
 import dev.quorate.core.detect.survey.Survey;
-import dev.quorate.core.keys.PastKeys;
+import dev.quorate.core.gate.keys.PastKeys;
 import dev.quorate.core.keys.RestoreComparer;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;

@@ -1,6 +1,6 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.port.store.Outbox;

@@ -1,7 +1,7 @@
 package dev.quorate.core.recording;
 
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.ThreadNoticeFilter;
 import dev.quorate.core.port.Clock;

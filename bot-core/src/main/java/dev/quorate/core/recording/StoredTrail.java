@@ -1,13 +1,13 @@
 package dev.quorate.core.recording;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.annotation.Copyable;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copyable;
-import dev.quorate.core.cluster.DataTrail;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.DataTrail;
+import dev.quorate.core.cluster.pods.PodFacts;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.notice.AnsiSequences;
+import dev.quorate.core.text.AnsiSequences;
 
 /// Removes what is invisible on a screen but could keep a secret from being recognized: terminal sequences, and
 /// invisible characters such as zero-width and bidirectional ones.

@@ -1,7 +1,7 @@
 package dev.quorate.core.redaction;
 
 import dev.quorate.core.mask.SecretMask;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;

@@ -1,11 +1,11 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.KeyChange;

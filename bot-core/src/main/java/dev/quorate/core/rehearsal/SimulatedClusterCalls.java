@@ -1,13 +1,13 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Capability;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.Contents;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.Usage;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.keys.Contents;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyHistory;
+import dev.quorate.core.cluster.keys.Usage;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;

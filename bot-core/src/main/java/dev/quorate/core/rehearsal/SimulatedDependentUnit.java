@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.DependentUnits.State;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.DependentUnits.State;
 
 /// A service with `Restart=always`, and with `Requires=` or `BindsTo=` on etcd's unit. Guarded by its cluster.
 final class SimulatedDependentUnit {

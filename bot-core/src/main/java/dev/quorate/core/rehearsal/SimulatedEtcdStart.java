@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Genesis;
+import dev.quorate.core.cluster.members.Member;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostLookups;
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostLookups;
+import dev.quorate.core.cluster.logs.LogLine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

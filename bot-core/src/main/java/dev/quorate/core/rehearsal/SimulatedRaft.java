@@ -1,13 +1,13 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Sha256;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.StoredChange;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Sha256;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;

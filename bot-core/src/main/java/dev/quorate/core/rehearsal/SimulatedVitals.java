@@ -1,13 +1,13 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Contents;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.keys.Contents;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Optional;

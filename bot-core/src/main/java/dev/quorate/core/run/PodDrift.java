@@ -1,12 +1,12 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.fingerprint.FactChange;
 import dev.quorate.core.fingerprint.FactKind;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodTarget;

@@ -1,13 +1,14 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
+import dev.quorate.core.gate.Safeguard;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -18,7 +19,6 @@ import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Verdict;
-import dev.quorate.core.runner.Safeguard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.fingerprint.FactChange;
 import dev.quorate.core.fingerprint.FactKind;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Effects;

@@ -1,13 +1,13 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.LastingCause;
 import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.TransientOutageFinder;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;

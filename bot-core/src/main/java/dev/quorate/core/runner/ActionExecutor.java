@@ -1,10 +1,11 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.approval.Permit;
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.gate.Safeguard;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.port.CallOutcome;

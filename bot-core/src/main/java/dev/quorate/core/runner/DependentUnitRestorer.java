@@ -1,8 +1,9 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.fingerprint.Fingerprint;
+import dev.quorate.core.gate.Safeguard;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RestartCheck;

@@ -1,8 +1,8 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.observe.RunEvidenceChecker;
 import dev.quorate.core.plan.Action;

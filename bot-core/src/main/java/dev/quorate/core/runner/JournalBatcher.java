@@ -1,6 +1,6 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.store.HostOutputSpool;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.Slice;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.PodAction;

@@ -1,15 +1,15 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copy;
+import dev.quorate.core.assessment.health.MemberData;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.DataTimes;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.history.LastSeen;
 import dev.quorate.core.history.RunEvidence;
 import dev.quorate.core.plan.Plan;

@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.gate.ClusterPorts;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.DnsResolver;

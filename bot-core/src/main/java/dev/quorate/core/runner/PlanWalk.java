@@ -1,16 +1,16 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.StateDrift;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.PodDrift;

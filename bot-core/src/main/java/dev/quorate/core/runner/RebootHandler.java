@@ -1,11 +1,11 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;

@@ -1,13 +1,13 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.RetiredHosts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.DataTrail.Retirement;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.RetiredHosts;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.DataTrail.Retirement;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.recording.Machine;
 import java.util.Optional;
 

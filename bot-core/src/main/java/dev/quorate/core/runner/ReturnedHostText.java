@@ -1,15 +1,15 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataTrail.Retirement;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.DataTrail.Retirement;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Digest;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.text.Amounts;
 
 /// The reports on a retired host that has come back. `plan` has retired it.
 record ReturnedHostText(Address host, Digest plan, ClusterName cluster) {

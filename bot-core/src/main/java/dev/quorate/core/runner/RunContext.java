@@ -1,7 +1,7 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;

@@ -1,12 +1,12 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.Observer;

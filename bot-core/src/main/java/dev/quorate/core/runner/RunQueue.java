@@ -1,11 +1,11 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.approval.Permit;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.RemovedHostPoller;
 import dev.quorate.core.observe.access.ClusterReader;

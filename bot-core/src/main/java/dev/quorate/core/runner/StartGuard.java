@@ -1,10 +1,10 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.cluster.hosts.Supervisor;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Action;

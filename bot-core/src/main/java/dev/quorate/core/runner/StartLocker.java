@@ -1,11 +1,12 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.fingerprint.Fingerprint;
+import dev.quorate.core.gate.Safeguard;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;

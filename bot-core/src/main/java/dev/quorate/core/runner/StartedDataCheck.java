@@ -1,10 +1,10 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
 import java.time.Duration;

@@ -1,10 +1,9 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Readiness;
@@ -30,6 +29,7 @@ import dev.quorate.core.runner.StepDecision.Verify;
 import dev.quorate.core.runner.StepDecision.VoidPlan;
 import dev.quorate.core.runner.StepDecision.Wait;
 import dev.quorate.core.runner.StepDecision.Yield;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

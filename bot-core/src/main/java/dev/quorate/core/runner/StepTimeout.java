@@ -1,12 +1,12 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

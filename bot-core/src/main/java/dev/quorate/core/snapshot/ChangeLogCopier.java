@@ -2,7 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeLogListing;
-import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeLogStorage;
 import dev.quorate.core.port.Clock;

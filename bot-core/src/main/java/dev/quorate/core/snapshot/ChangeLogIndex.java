@@ -1,18 +1,18 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeLogListing;
 import dev.quorate.core.changelog.ChangeRecorder;
 import dev.quorate.core.changelog.LogTimeline;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.time.DateTimeException;

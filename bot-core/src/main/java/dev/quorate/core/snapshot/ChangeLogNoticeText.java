@@ -1,8 +1,8 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.text.Utc;
 
 /// What a cluster's rooms are told about its change log. `why` is always a clause.
 record ChangeLogNoticeText(ClusterName cluster) {

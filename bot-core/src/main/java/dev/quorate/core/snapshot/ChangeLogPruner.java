@@ -4,7 +4,7 @@ import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeLogFolder;
 import dev.quorate.core.changelog.ChangeLogListing;
 import dev.quorate.core.changelog.ChangeLogMerge;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IoErrorText;

@@ -2,10 +2,10 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.UninterruptibleWrite;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;

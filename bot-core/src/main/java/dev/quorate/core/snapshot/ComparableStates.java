@@ -1,10 +1,10 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.SnapshotComparer.State;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ChangeLogState.Position;
-import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Position;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.keys.RestoreComparer;
 import java.io.IOException;
 import java.nio.file.Path;

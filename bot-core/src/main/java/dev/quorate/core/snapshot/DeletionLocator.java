@@ -1,17 +1,17 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogReader;
 import dev.quorate.core.changelog.MassDeletionFinder;
 import dev.quorate.core.changelog.ReturningKeys;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ChangeLogState.Deletion;
-import dev.quorate.core.cluster.ChangeLogState.Span;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyFall;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Deletion;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Span;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeLogFile;
-import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.survey.Survey;
 import java.time.Duration;
 import java.time.Instant;

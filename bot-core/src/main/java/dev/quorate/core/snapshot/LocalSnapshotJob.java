@@ -1,12 +1,12 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IoErrorText;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
-import dev.quorate.core.database.KeyNameSet;
 import dev.quorate.core.database.KeyTable;
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.database.StoredKeys;
-import dev.quorate.core.keys.KeySelection;
-import dev.quorate.core.keys.PastKeys;
+import dev.quorate.core.gate.keys.KeySelection;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.KeyNameSet;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import java.io.IOException;
 import java.nio.file.Path;
 

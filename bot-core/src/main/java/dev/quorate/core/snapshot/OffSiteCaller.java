@@ -1,9 +1,9 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;

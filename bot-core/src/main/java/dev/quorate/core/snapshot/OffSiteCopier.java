@@ -1,15 +1,15 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;

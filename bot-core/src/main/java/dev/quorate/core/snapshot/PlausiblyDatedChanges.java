@@ -3,7 +3,7 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.changelog.ChangeCounter;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.changelog.ChangeRecord;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

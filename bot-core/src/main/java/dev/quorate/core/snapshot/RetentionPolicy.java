@@ -1,6 +1,6 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.OffsetDateTime;

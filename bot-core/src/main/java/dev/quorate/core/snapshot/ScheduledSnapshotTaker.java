@@ -1,15 +1,15 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.text.Utc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.Copy;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState.Fault;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;

@@ -1,15 +1,15 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.MemberAgreement;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.snapshots.MemberAgreement;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.text.TextEscaper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

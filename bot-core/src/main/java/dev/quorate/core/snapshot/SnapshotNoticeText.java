@@ -1,12 +1,12 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState.Fault;
 import dev.quorate.core.port.OffSiteStorage;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
 record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSchedule schedule) {

@@ -1,7 +1,7 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotScheduleState.Fault;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState.Fault;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.port.SnapshotFolder;

@@ -1,15 +1,15 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogFolder;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeLogStorage;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.util.HashSet;

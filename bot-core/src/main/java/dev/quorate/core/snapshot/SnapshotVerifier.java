@@ -1,10 +1,10 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.UninterruptibleWrite;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IoErrorText;

@@ -1,8 +1,8 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Clock;

@@ -4,7 +4,7 @@ import static dev.quorate.core.upgrade.SecurityAdvisory.Exposure.AUTHENTICATION;
 import static dev.quorate.core.upgrade.SecurityAdvisory.Exposure.REVOCATION_LIST;
 import static dev.quorate.core.upgrade.SecurityAdvisory.Exposure.TLS;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

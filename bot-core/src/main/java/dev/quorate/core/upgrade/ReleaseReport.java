@@ -1,10 +1,10 @@
 package dev.quorate.core.upgrade;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.hosts.VersionStep;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.cluster.versions.VersionEffect;
+import dev.quorate.core.text.Amounts;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

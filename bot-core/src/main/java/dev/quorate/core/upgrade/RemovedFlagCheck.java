@@ -1,12 +1,12 @@
 package dev.quorate.core.upgrade;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.DroppedFlags;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.facts.SettingPlace;

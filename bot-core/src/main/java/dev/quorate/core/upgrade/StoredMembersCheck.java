@@ -1,12 +1,12 @@
 package dev.quorate.core.upgrade;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.detect.start.StaleMembers;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.quorate.core.upgrade;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package dev.quorate.core.upgrade;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.V2Store;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.IncidentTopic;

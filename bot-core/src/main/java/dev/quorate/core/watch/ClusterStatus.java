@@ -2,7 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.Availability;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.incident.Service;

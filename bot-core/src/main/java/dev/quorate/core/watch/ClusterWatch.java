@@ -1,11 +1,11 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.finding.Finding;

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.DeadMansSwitch;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.port.chat.DeadMansSwitch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

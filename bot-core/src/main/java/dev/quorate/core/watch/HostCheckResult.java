@@ -1,9 +1,9 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.MountAtBoot;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.MountAtBoot;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.bot.HostLoginDetector;
 import dev.quorate.core.detect.bot.SshRouteDetector;

@@ -1,8 +1,8 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.FailedReads;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Instant;

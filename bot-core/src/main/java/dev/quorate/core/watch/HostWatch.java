@@ -1,9 +1,7 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
@@ -11,6 +9,8 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.polling.DiskHistory;
 import dev.quorate.core.watch.polling.HostChecker;
 import dev.quorate.core.watch.polling.PollResult;

@@ -1,8 +1,8 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;

@@ -1,7 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
@@ -13,11 +12,12 @@ import dev.quorate.core.notice.IncidentTurn.Kind;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Notice.Incident.Stage;
 import dev.quorate.core.notice.RunRecap;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.postmortem.Postmortem;
 import dev.quorate.core.postmortem.PostmortemMarkdown;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.core.watch.TurnHistory.Occasion;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Instant;

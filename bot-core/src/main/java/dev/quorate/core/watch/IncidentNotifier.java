@@ -1,7 +1,6 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Incident;
@@ -11,6 +10,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,12 +1,9 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.assessment.members.ClientAccess;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Finding;
@@ -20,6 +17,9 @@ import dev.quorate.core.notice.PodNameShortener;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.question.UrgencyText;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.alert.AlertText;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;

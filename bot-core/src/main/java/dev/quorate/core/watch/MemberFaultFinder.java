@@ -1,10 +1,10 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.ClientAccess;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.PollResult;

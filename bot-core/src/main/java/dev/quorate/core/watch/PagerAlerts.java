@@ -5,7 +5,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.mask.SecretMask;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.Pager;
 import dev.quorate.core.watch.alert.IncomingAlert;
 import java.time.Instant;
 import java.util.ArrayList;

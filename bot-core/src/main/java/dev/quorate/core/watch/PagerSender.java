@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.Pager;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

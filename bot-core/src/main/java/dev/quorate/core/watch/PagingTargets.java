@@ -1,8 +1,8 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.port.DeadMansSwitch;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.DeadMansSwitch;
+import dev.quorate.core.port.chat.Pager;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.PlannedStop;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.PlannedStop;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.watch.polling.PollResult;
 import dev.quorate.core.watch.polling.WatchStore;

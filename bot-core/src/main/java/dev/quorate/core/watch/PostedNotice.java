@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Copyable;
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.watch.polling.FaultKeys;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.watch.polling.WatchStore;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
+import dev.quorate.core.text.Sha256;
 import java.util.List;
 import java.util.stream.Stream;
 

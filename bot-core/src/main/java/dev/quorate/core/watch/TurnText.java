@@ -1,6 +1,5 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
@@ -8,6 +7,7 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.Recap;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,9 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -12,6 +11,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.alert.AlertReceiver;
 import dev.quorate.core.watch.alert.AlertRouter;
 import dev.quorate.core.watch.alert.IncomingAlert;

@@ -2,20 +2,20 @@ package dev.quorate.core.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

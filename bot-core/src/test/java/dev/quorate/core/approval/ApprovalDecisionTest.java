@@ -3,8 +3,8 @@ package dev.quorate.core.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;

@@ -2,10 +2,10 @@ package dev.quorate.core.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
+import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.database.LeasedKeys;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.port.KeyChange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

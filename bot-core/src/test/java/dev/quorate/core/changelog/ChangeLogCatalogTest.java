@@ -2,12 +2,12 @@ package dev.quorate.core.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.quorate.core.changelog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.port.Cancellation;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package dev.quorate.core.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.port.KeyChange;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

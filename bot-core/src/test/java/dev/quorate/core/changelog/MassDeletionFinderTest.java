@@ -2,7 +2,7 @@ package dev.quorate.core.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyChange;
 import java.time.Instant;
 import java.util.List;

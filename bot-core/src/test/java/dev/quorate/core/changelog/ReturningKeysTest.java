@@ -2,8 +2,8 @@ package dev.quorate.core.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ChangeLogState.Deletion;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Deletion;
 import dev.quorate.core.database.LeasedKeys;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package dev.quorate.core.clienterror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Report;

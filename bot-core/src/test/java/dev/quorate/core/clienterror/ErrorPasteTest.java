@@ -2,7 +2,7 @@ package dev.quorate.core.clienterror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.DeclaredCodes;
 import dev.quorate.core.finding.Code;
 import java.io.IOException;

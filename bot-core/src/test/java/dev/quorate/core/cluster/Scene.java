@@ -1,5 +1,26 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.past.Continuity;
+import dev.quorate.core.cluster.past.HistoryBreak;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
+import dev.quorate.core.cluster.versions.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,18 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.versions.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

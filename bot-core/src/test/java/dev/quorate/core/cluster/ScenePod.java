@@ -1,5 +1,12 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodStorage;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.pods.StatefulSetFacts;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.testing.ProcessorTime;
 import java.time.Duration;
 import java.util.List;

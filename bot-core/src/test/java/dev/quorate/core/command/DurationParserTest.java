@@ -2,7 +2,7 @@ package dev.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

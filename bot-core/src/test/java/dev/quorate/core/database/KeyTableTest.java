@@ -3,6 +3,7 @@ package dev.quorate.core.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.keyvalue.KeyNameSet;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Objects;

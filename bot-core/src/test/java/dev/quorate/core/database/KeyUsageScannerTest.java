@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.cluster.keys.Usage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.quorate.core.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.members.MemberId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -2,16 +2,16 @@ package dev.quorate.core.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
+import dev.quorate.core.text.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

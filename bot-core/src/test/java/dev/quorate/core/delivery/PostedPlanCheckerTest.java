@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.PlanProof.Basis;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
 import dev.quorate.core.delivery.channel.MessageIndex;
-import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.chat.PlanCheck;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.quorate.core.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.memory.MemoryOutbox;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.rehearsal.MemoryOutbox;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
 import java.util.ArrayList;

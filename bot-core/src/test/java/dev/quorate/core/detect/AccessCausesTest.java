@@ -2,13 +2,13 @@ package dev.quorate.core.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.finding.Layer;
 import java.time.Instant;
 import java.util.List;

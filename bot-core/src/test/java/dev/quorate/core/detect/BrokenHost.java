@@ -2,16 +2,16 @@ package dev.quorate.core.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogLine.Source;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.loss.DataLossDetector;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;

@@ -2,14 +2,14 @@ package dev.quorate.core.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.HostTimes;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.hosts.HostTimes;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package dev.quorate.core.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.SizedFile;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

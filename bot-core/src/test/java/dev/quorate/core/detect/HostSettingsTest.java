@@ -2,14 +2,14 @@ package dev.quorate.core.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostLookups.SettingLine;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.ContainerRun;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostLookups.SettingLine;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Evidence;
 import dev.quorate.core.detect.facts.HostSettings;
 import java.time.Duration;
 import java.time.Instant;

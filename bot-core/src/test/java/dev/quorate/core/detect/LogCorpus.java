@@ -1,6 +1,6 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.redaction.Redactor;
 import java.io.IOException;
 import java.io.UncheckedIOException;

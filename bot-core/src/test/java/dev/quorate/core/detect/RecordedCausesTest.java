@@ -5,8 +5,8 @@ import static dev.quorate.core.detect.BrokenHost.STARTING;
 import static dev.quorate.core.detect.BrokenHost.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.finding.Finding;
 import java.util.List;
 import java.util.Map;

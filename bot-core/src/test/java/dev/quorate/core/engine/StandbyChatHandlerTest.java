@@ -3,12 +3,12 @@ package dev.quorate.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.intake.RateLimit;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.rehearsal.MemoryPeople;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People.Account;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryPeople;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

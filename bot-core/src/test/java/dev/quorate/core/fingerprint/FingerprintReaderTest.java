@@ -2,10 +2,9 @@ package dev.quorate.core.fingerprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.members.Alarm;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,15 +2,15 @@ package dev.quorate.core.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People.Account;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryInbox;
+import dev.quorate.core.port.memory.MemoryOutbox;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RetentionClock;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.rehearsal.MemoryInbox;
-import dev.quorate.core.rehearsal.MemoryOutbox;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.quorate.core.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryPeople;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People.Account;
+import dev.quorate.core.port.memory.MemoryPeople;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

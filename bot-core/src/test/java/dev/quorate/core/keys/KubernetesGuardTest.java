@@ -2,11 +2,17 @@ package dev.quorate.core.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.DeletedKeys.Caveat;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.database.ChangeKind;
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.DeletedKeys.Caveat;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.command.RevertRequest;
+import dev.quorate.core.gate.keys.HistoryKeySource;
+import dev.quorate.core.gate.keys.KeptKeys;
+import dev.quorate.core.gate.keys.KeyFolder;
+import dev.quorate.core.gate.keys.KeyRestorer;
+import dev.quorate.core.gate.keys.PastKeys;
+import dev.quorate.core.keyvalue.ChangeKind;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Cancellation;

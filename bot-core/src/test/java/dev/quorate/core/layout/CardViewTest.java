@@ -2,8 +2,8 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;

@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import org.junit.jupiter.api.Test;
 
 final class EscapedForChatTest {

@@ -3,7 +3,7 @@ package dev.quorate.core.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;

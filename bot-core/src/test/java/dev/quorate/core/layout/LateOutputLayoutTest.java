@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;

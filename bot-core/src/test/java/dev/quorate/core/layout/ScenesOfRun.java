@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.notice.AbortedRunText;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.EventNotices;

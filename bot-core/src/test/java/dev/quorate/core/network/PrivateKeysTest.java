@@ -3,7 +3,7 @@ package dev.quorate.core.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

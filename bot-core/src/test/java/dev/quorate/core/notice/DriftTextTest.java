@@ -2,7 +2,7 @@ package dev.quorate.core.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.fingerprint.Fingerprint;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

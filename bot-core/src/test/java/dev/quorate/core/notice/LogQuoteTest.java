@@ -2,7 +2,7 @@ package dev.quorate.core.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

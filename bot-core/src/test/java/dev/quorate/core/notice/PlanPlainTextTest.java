@@ -3,9 +3,9 @@ package dev.quorate.core.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.run.SampleRuns;
+import dev.quorate.core.text.Sha256;
 import org.junit.jupiter.api.Test;
 
 /// The plan as its file and the record show it.

@@ -2,7 +2,7 @@ package dev.quorate.core.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;

@@ -1,8 +1,8 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import java.time.Duration;

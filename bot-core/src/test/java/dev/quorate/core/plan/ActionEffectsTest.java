@@ -2,11 +2,12 @@ package dev.quorate.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Generation;
+import dev.quorate.core.shell.Commands;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

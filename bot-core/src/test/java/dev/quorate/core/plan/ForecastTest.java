@@ -2,7 +2,7 @@ package dev.quorate.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.cluster.Scene;
 import java.util.List;
 import org.junit.jupiter.api.Test;

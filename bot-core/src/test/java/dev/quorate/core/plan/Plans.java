@@ -1,14 +1,14 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.fingerprint.Fingerprint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScenePod;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package dev.quorate.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

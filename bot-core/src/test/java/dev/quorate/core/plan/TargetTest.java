@@ -3,10 +3,10 @@ package dev.quorate.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.quorate.core.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.plan.Refusal;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package dev.quorate.core.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterVersion;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.assessment.health.ClusterVersion;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Version;
 import org.junit.jupiter.api.Test;
 
 final class FailureScenariosTest {

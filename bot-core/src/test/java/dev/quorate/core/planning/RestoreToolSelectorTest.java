@@ -2,10 +2,10 @@ package dev.quorate.core.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -24,7 +24,7 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.rehearsal.RehearsalCluster;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

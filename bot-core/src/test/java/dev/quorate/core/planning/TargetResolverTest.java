@@ -2,16 +2,16 @@ package dev.quorate.core.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.SettableClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.plan.Action;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package dev.quorate.core.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.database.ReadDeadline;
 import dev.quorate.core.database.StoredKeys;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.keyvalue.ReadDeadline;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.SettableClock;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;

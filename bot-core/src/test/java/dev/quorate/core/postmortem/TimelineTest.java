@@ -2,9 +2,9 @@ package dev.quorate.core.postmortem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.run.SampleRuns;
+import dev.quorate.core.text.Utc;
 import org.junit.jupiter.api.Test;
 
 final class TimelineTest {

@@ -2,9 +2,9 @@ package dev.quorate.core.question;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Report;
 import java.util.Collections;

@@ -2,12 +2,12 @@ package dev.quorate.core.question;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;

@@ -2,16 +2,16 @@ package dev.quorate.core.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.observe.access.KnownMembers;
 import dev.quorate.core.observe.access.KnownMembers.Standing;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.quorate.core.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.ClusterIdGuard;
 import dev.quorate.core.recording.PastRun.Kind;

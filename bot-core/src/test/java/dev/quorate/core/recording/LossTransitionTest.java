@@ -2,14 +2,14 @@ package dev.quorate.core.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DataTrail;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.past.DataTrail;
+import dev.quorate.core.cluster.past.HistoryBreak;
 import dev.quorate.core.history.HistoryMark;
 import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.LostHistory;

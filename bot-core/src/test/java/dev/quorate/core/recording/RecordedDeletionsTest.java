@@ -3,8 +3,8 @@ package dev.quorate.core.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.cluster.RecordedSnapshotUses.AcceptedDeletion;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.AcceptedDeletion;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;

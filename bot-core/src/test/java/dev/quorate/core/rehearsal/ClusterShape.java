@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Clock;
 import java.util.List;
 import java.util.stream.Collectors;

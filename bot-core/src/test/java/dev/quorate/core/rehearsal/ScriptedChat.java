@@ -1,9 +1,9 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.chat.ChatPort;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import java.time.Duration;

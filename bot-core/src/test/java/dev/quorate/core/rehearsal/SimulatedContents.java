@@ -1,9 +1,9 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.keys.Clients;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashMap;

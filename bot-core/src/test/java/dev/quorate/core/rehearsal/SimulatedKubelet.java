@@ -1,8 +1,8 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.settings.SettingNames;

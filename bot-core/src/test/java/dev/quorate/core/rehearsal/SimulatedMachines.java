@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Clock;
 import java.util.HashMap;
 import java.util.List;

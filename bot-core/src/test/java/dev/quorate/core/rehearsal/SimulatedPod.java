@@ -1,8 +1,8 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.plan.PodAction;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.StatefulSetName;
+import dev.quorate.core.cluster.versions.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

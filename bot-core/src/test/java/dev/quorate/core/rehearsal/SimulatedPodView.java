@@ -1,14 +1,14 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.DataTimes;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.StatefulSetFacts;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.pods.StatefulSetFacts;
 import dev.quorate.core.settings.SettingNames;
 import java.time.Duration;
 import java.time.Instant;

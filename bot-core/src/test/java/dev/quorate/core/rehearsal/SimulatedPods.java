@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.MemberId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.DependentUnits.State;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.DependentUnits.State;
 import java.util.List;
 import java.util.Objects;
 

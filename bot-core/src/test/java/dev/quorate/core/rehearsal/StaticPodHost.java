@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import java.util.List;

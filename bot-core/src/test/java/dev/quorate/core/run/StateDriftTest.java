@@ -1,14 +1,14 @@
 package dev.quorate.core.run;
 
-import static dev.quorate.core.cluster.HostView.Obstacle.UNREACHABLE;
+import static dev.quorate.core.cluster.hosts.HostView.Obstacle.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;

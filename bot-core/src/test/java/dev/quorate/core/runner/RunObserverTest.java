@@ -2,10 +2,10 @@ package dev.quorate.core.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
@@ -17,9 +17,9 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.quorate.core.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.quorate.core.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalInt;

@@ -1,6 +1,6 @@
 package dev.quorate.core.testing;
 
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

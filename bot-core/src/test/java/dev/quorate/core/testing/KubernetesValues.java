@@ -1,6 +1,6 @@
 package dev.quorate.core.testing;
 
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 

@@ -2,11 +2,11 @@ package dev.quorate.core.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.cluster.VersionsPageTest;
+import dev.quorate.core.assessment.hosts.VersionStep;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.cluster.versions.VersionEffect;
+import dev.quorate.core.cluster.versions.VersionsPageTest;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;

@@ -2,15 +2,15 @@ package dev.quorate.core.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.UpgradeCheckText;

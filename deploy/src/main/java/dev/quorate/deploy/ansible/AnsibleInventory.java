@@ -1,6 +1,6 @@
 package dev.quorate.deploy.ansible;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

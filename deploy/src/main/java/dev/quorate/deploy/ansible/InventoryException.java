@@ -1,6 +1,6 @@
 package dev.quorate.deploy.ansible;
 
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 
 /// Why an inventory cannot be used, and what to do, in one line.
 public final class InventoryException extends Exception {

@@ -1,15 +1,15 @@
 package dev.quorate.deploy.chats;
 
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.chat.MessageHandler;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.deploy.yaml.SecretFile;

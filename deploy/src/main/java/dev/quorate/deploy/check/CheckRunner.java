@@ -1,6 +1,6 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.delivery.chat.ChatSetupCheck;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.network.ConnectionBlocked;

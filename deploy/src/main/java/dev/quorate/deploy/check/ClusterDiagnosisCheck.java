@@ -1,8 +1,8 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Detail;

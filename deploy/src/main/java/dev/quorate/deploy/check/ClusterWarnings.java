@@ -1,16 +1,16 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.backups.V2Backups;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.V2Backups;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.host.ClockSkewDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Mask;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EndpointView.Answered;
-import dev.quorate.core.cluster.EndpointView.Current;
-import dev.quorate.core.cluster.EndpointView.NotCurrent;
-import dev.quorate.core.cluster.EndpointView.Silent;
-import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView.Answered;
+import dev.quorate.core.cluster.endpoints.EndpointView.Current;
+import dev.quorate.core.cluster.endpoints.EndpointView.NotCurrent;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silent;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.HostView.Facts;
-import dev.quorate.core.cluster.HostView.Foreign;
-import dev.quorate.core.cluster.HostView.Nobody;
-import dev.quorate.core.cluster.HostView.Reached;
-import dev.quorate.core.cluster.HostView.Unit;
-import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.HostView.Facts;
+import dev.quorate.core.cluster.hosts.HostView.Foreign;
+import dev.quorate.core.cluster.hosts.HostView.Nobody;
+import dev.quorate.core.cluster.hosts.HostView.Reached;
+import dev.quorate.core.cluster.hosts.HostView.Unit;
+import dev.quorate.core.cluster.hosts.HostView.Unreached;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.text.Amounts;
 
 /// Says whether the bot can log in on a host and control etcd there. [ClusterWarnings] has the faults of the host.
 record HostAccessCheck(ClusterName cluster) {

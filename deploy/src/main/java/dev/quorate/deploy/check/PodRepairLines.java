@@ -1,10 +1,9 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodStorage;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodStorage;
 import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PreStopHook;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.planning.RepairPreflight.Repair;
 import dev.quorate.core.planning.RepairPreflight.ScenarioResult;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,14 +1,14 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.planning.RepairPreflight.Repair;
 import dev.quorate.core.planning.RepairPreflight.ScenarioResult;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Capability;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotSchedule;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.wiring.SnapshotWiring;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.store.SqlAuditRecord;

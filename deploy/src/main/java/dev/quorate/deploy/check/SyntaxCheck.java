@@ -1,6 +1,6 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.config.Configuration;
 import java.nio.file.Path;
 import java.util.ArrayList;

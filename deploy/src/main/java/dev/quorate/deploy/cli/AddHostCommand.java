@@ -1,8 +1,8 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.check.PolicyCheck;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.client.ClientOptions;
 import dev.quorate.chat.console.client.ConsoleClient;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;

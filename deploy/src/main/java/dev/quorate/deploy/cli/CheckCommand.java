@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.CheckLine;

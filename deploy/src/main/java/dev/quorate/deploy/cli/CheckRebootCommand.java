@@ -1,12 +1,12 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.detect.reboot.RebootCode;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;

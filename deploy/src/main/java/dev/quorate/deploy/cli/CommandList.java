@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.question.DiagnoseQuestion;

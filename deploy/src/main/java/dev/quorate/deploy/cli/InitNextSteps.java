@@ -1,10 +1,10 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.core.snapshot.ChangeLogSettings;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.serve.ReloadSocket;

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.detect.reboot.RebootReason;

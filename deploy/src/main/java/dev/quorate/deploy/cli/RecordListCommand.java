@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.command.MomentWords;
 import dev.quorate.core.port.Clock;

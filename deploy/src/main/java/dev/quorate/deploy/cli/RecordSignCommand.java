@@ -1,10 +1,10 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.check.CheckLine;
 import java.util.EnumMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.People;
-import dev.quorate.core.rehearsal.MemoryPeople;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.port.memory.MemoryPeople;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

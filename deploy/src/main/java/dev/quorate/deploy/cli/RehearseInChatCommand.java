@@ -1,10 +1,10 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.check.ChatServiceCheck;

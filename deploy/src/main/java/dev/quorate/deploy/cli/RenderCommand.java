@@ -1,7 +1,7 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.cli.io.Arguments;

@@ -2,10 +2,10 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.console.SighupHandler;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.config.Configuration;

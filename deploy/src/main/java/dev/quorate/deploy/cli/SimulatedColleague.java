@@ -1,10 +1,10 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.MessageHandler;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;

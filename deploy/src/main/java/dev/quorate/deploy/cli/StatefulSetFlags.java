@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.config.KubernetesSettings.SecretLogin;

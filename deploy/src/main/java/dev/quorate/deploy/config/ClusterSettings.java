@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.host.ssh.SshTunnel;

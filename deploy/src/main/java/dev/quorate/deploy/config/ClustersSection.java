@@ -1,11 +1,11 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.hosts.Distribution;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.config.ClusterSettings.ClientCertificate;
 import dev.quorate.deploy.config.ClusterSettings.EtcdLogin;

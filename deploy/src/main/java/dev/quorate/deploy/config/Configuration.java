@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.ApprovalPolicy;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.watch.WatchSettings;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.network.WholeFile;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.deploy.yaml.YamlDefaults;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

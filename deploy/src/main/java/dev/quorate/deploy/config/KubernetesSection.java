@@ -1,8 +1,8 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.deploy.config.KubernetesSettings.Route;
 import dev.quorate.deploy.config.KubernetesSettings.SecretLogin;
 import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;

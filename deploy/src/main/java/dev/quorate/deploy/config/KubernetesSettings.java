@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.kubernetes.SecretKey;
 import dev.quorate.kubernetes.api.KubeconfigChoice;
 import java.util.List;

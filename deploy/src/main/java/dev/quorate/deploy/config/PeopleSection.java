@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.chats.ChatKind.IdFormat;
 import dev.quorate.deploy.yaml.ConfigErrors;

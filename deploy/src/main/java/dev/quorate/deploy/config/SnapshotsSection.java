@@ -1,10 +1,10 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.snapshot.AgeKeys;

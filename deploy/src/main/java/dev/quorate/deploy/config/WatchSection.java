@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.ApprovalPolicy;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.yaml.ConfigErrors;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.deploy.yaml.YamlField;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.deploy.yaml.KubeletVolume;
 import java.io.IOException;

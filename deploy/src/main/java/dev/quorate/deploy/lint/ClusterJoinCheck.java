@@ -1,10 +1,10 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.ContainerRun;
 import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.versions.DroppedFlags;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.GoIntegers;
 import dev.quorate.core.settings.RenamedFlag;

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Repairs;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.hosts.Repairs;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.deploy.check.CheckLine;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Inventory;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.lint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.hosts.ContainerRun;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.reading.EnvironmentFileParser;

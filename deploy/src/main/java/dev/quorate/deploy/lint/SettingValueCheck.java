@@ -1,6 +1,6 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.lint;
 
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.ParsedFlags;
 import dev.quorate.core.settings.SettingNames;

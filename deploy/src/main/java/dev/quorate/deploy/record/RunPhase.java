@@ -1,10 +1,10 @@
 package dev.quorate.deploy.record;
 
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Utc;
 import dev.quorate.deploy.store.StoreRollbackCheck;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.file.RecordBookmark;

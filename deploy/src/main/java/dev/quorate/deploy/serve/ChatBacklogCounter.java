@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.chat.ChatPort;
 import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.table.OutboxBacklog;

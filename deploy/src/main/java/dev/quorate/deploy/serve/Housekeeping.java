@@ -2,8 +2,8 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.delivery.OutboxLimit;
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.chat.ChatPort;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.store.file.ReserveFile;

@@ -1,14 +1,13 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.MessageHandler;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.ForwardingOutbox;
@@ -18,6 +17,7 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ForwardingHostReader;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.database.KeyValueFields;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueWriter;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.StoreSettings;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.StoreOutage;
 import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import dev.quorate.deploy.config.Configuration;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
@@ -12,14 +12,14 @@ import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.recording.KnownMembersStore;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.runner.ManagedCluster;
 import dev.quorate.core.watch.QuietPeriods;

@@ -1,10 +1,10 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;

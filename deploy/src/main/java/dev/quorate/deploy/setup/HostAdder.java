@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ConfigurationFile;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.ansible.InventoryException;
 import java.util.ArrayList;

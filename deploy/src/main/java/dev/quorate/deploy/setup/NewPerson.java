@@ -2,7 +2,7 @@ package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.core.approval.ApprovalPolicy;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.config.Configuration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.host.ssh.SshAlgorithms;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFinder;
 import dev.quorate.deploy.config.KubernetesSettings;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redactor;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.deploy.wiring.KubernetesConnection;
 import java.util.function.BiConsumer;
 

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.store;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.text.Utc;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.file.RecordBookmark;

@@ -1,7 +1,6 @@
 package dev.quorate.deploy.store;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
@@ -10,6 +9,7 @@ import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.recording.LineageReader;
 import dev.quorate.core.recording.RevisionTracker;
+import dev.quorate.core.remedy.OpenRun;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.store.file.RevisionFiles;

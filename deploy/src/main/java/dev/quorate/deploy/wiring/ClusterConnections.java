@@ -1,8 +1,8 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.access.KnownMembers;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.ConfigException;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;

@@ -1,12 +1,12 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.deploy.config.KubernetesSettings.Route;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;
 import dev.quorate.kubernetes.MountedCertificates.Pair;
 import dev.quorate.kubernetes.SecretKey;

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;
 import dev.quorate.etcd.connection.CredentialsUnavailableException;

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.DnsResolver;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

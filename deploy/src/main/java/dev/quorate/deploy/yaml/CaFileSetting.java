@@ -1,7 +1,7 @@
 package dev.quorate.deploy.yaml;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.CertificateAuthorities;
+import dev.quorate.core.text.Amounts;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.channellog;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Utc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.quorate.deploy.channellog;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.WatchSettings;
 import java.time.Instant;
 import java.util.List;

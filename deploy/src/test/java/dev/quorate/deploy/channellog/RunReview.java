@@ -1,7 +1,6 @@
 package dev.quorate.deploy.channellog;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.plan.Plan;
@@ -11,6 +10,7 @@ import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Utc;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -3,9 +3,9 @@ package dev.quorate.deploy.chatfaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People;
-import dev.quorate.core.rehearsal.MemoryPeople;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.port.memory.MemoryPeople;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;

@@ -2,11 +2,11 @@ package dev.quorate.deploy.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.deploy.wiring.ScriptedKubernetes;
 import dev.quorate.kubernetes.PodHosts;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.config.StoreSettings;

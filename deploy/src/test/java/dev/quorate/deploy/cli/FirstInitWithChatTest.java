@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;

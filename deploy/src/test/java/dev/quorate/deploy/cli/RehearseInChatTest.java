@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.runbooks.provision.EtcdConfigSection;
 import dev.quorate.runbooks.provision.HostFileFormat;
 import dev.quorate.runbooks.provision.NewHost;

@@ -3,10 +3,10 @@ package dev.quorate.deploy.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.store.PostgresqlAddress;
 import java.net.InetSocketAddress;

@@ -2,10 +2,10 @@ package dev.quorate.deploy.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.ApproversText;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

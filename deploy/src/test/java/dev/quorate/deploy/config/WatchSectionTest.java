@@ -2,7 +2,7 @@ package dev.quorate.deploy.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.watch.WatchSettings;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package dev.quorate.deploy.crash;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.testing.SettableClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

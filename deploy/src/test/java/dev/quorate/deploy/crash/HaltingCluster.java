@@ -1,10 +1,10 @@
 package dev.quorate.deploy.crash;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
@@ -14,7 +14,7 @@ import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.WalResult;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.deploy.kept.KeptCluster;
 import java.time.Duration;
 import java.util.List;

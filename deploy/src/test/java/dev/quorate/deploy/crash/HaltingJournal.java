@@ -1,6 +1,6 @@
 package dev.quorate.deploy.crash;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;

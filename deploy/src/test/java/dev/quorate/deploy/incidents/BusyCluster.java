@@ -1,7 +1,7 @@
 package dev.quorate.deploy.incidents;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;

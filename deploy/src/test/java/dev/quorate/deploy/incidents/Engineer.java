@@ -1,8 +1,8 @@
 package dev.quorate.deploy.incidents;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryPeople;
+import dev.quorate.core.port.chat.People.Account;
+import dev.quorate.core.port.memory.MemoryPeople;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

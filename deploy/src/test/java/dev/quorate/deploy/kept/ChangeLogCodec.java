@@ -1,9 +1,9 @@
 package dev.quorate.deploy.kept;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.EtcdCall;

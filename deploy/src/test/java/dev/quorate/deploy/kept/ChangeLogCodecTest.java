@@ -2,8 +2,8 @@ package dev.quorate.deploy.kept;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.EtcdCall;
 import java.util.List;
 import java.util.stream.Collectors;

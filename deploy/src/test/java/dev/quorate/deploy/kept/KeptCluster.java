@@ -1,7 +1,7 @@
 package dev.quorate.deploy.kept;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;

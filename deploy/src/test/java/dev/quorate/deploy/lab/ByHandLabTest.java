@@ -6,8 +6,8 @@ import static dev.quorate.deploy.lab.AdviceLabTest.outcome;
 import static dev.quorate.deploy.lab.ProceduresLabTest.losesDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

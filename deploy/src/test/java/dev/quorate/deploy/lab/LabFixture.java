@@ -2,7 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.HostContract;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.HostPort;

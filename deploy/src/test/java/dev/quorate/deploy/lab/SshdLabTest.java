@@ -2,12 +2,12 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.HostView.Unreached;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Unreached;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.redaction.Redactor;

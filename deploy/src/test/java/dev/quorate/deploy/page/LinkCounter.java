@@ -1,8 +1,8 @@
 package dev.quorate.deploy.page;
 
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.port.People;
-import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.port.chat.SignInLinks;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

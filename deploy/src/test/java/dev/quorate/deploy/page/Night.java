@@ -3,11 +3,11 @@ package dev.quorate.deploy.page;
 import static dev.quorate.deploy.page.PageStage.OPS;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.remedy.OpenRun;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;

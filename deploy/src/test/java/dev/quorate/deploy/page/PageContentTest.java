@@ -4,12 +4,12 @@ import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;

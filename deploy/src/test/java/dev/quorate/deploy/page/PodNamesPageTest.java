@@ -2,7 +2,7 @@ package dev.quorate.deploy.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;

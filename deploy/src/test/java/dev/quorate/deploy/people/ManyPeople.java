@@ -1,6 +1,6 @@
 package dev.quorate.deploy.people;
 
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardFooter;

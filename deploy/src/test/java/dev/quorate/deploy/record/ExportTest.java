@@ -2,7 +2,6 @@ package dev.quorate.deploy.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -12,6 +11,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.table.RecordVerification;
 import dev.quorate.store.table.SealedEvent;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.console.ListenException;
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;

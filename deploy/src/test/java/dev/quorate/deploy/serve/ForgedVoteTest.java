@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;

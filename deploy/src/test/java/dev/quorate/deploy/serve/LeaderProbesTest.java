@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.rehearsal.ScriptedChat;

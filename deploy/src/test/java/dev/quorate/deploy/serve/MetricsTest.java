@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.rehearsal.ScriptedChat;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.core.watch.alert.AlertReceiver;

@@ -3,8 +3,8 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RealCluster;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.testing.Sample;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import java.io.IOException;

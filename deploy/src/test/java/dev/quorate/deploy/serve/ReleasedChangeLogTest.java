@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.deploy.serve.ModelClient.Stored;
 import dev.quorate.deploy.store.ShiftedClock;
 import dev.quorate.snapshot.AgeKeys;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import java.nio.file.Path;

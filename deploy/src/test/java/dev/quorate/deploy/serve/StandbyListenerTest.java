@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.Delivery;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunEvent;

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import dev.quorate.chat.console.ListenException;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.rehearsal.SimulatedCluster;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.EtcdBinary;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ConfigurationFile;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.kubernetes.api.KubeconfigChoice;
 import java.nio.file.Path;

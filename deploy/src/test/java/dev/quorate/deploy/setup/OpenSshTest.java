@@ -2,7 +2,7 @@ package dev.quorate.deploy.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.host.ssh.SshAlgorithms;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.quorate.deploy.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

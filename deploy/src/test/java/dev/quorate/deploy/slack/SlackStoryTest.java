@@ -10,7 +10,7 @@ import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ChatDecorator;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;

@@ -2,10 +2,10 @@ package dev.quorate.deploy.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.quorate.deploy.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.StateDrift;

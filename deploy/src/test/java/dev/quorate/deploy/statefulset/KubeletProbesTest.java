@@ -4,8 +4,8 @@ import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;

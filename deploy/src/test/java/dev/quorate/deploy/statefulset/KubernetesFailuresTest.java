@@ -4,7 +4,7 @@ import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;

@@ -4,9 +4,9 @@ import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static dev.quorate.deploy.statefulset.RecordedCluster.REMOVING_HOOK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;

@@ -3,11 +3,11 @@ package dev.quorate.deploy.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.shell.Commands;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

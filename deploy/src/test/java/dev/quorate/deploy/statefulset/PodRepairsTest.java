@@ -3,7 +3,7 @@ package dev.quorate.deploy.statefulset;
 import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.statefulset;
 import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.pods.PodStorage;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.planning.RepairPreflight;

@@ -2,11 +2,11 @@ package dev.quorate.deploy.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.kubernetes.StatefulSetLayout;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;

@@ -7,10 +7,10 @@ import static dev.quorate.deploy.statefulset.WritableKubernetes.IMAGE;
 import static dev.quorate.deploy.statefulset.WritableKubernetes.POD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import dev.quorate.kubernetes.api.Right;

@@ -1,9 +1,9 @@
 package dev.quorate.deploy.store;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.rehearsal.ClusterShape;
 import dev.quorate.core.rehearsal.ShapedMachines;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.rehearsal.ScriptedChat;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.postgres.PostgresServer;

@@ -2,11 +2,11 @@ package dev.quorate.deploy.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.store.SqlAuditRecord;
 import java.nio.file.Path;

@@ -2,20 +2,20 @@ package dev.quorate.deploy.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.history.MarkText;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.IncidentTurn;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.store.SqlAuditRecord;

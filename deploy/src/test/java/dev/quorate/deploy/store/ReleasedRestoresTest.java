@@ -2,8 +2,8 @@ package dev.quorate.deploy.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.Outbox;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.recording.RetentionClock;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.quorate.deploy.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.LineageReader;

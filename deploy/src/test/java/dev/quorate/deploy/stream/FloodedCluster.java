@@ -1,9 +1,9 @@
 package dev.quorate.deploy.stream;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;

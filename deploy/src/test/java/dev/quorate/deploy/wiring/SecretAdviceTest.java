@@ -2,7 +2,7 @@ package dev.quorate.deploy.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.kubernetes.StatefulSetLayout;
 import dev.quorate.kubernetes.api.KubernetesException;
 import java.time.Duration;

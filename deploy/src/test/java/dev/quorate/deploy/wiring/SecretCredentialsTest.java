@@ -3,11 +3,11 @@ package dev.quorate.deploy.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.deploy.config.KubernetesSettings.SecretLogin;
 import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;

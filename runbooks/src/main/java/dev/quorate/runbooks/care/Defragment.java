@@ -1,16 +1,16 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberDatabase;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;

@@ -1,12 +1,9 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.MemberDatabase;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.assessment.backups.KeyLoss;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.MemberDatabase;
+import dev.quorate.core.cluster.keys.Usage;
 import dev.quorate.core.detect.data.CompactionAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
@@ -19,6 +16,9 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;

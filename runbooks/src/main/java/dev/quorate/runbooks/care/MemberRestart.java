@@ -1,11 +1,10 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StartTrial;
-import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.assessment.hosts.VersionStep;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.StartTrial;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Refusal;
@@ -13,6 +12,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;

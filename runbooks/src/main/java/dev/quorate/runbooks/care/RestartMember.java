@@ -1,12 +1,10 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Capability;
+import dev.quorate.core.assessment.health.RestoredData;
+import dev.quorate.core.assessment.safety.Guard;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -18,6 +16,8 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.ManualProcedure;

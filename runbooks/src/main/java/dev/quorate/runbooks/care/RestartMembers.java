@@ -1,10 +1,8 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
@@ -17,6 +15,8 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;

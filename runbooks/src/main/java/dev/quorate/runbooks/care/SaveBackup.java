@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.care;
 
+import dev.quorate.core.assessment.backups.V2Backups;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.V2Backups;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Remark;

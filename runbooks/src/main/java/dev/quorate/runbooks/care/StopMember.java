@@ -1,16 +1,16 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.recover.ClusterWithoutQuorum;

@@ -1,8 +1,7 @@
 package dev.quorate.runbooks.cure;
 
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -10,6 +9,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.HostSteps;
 import java.util.ArrayList;

@@ -1,12 +1,10 @@
 package dev.quorate.runbooks.cure;
 
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.members.Whereabouts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WalIdentity;
-import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -21,6 +19,8 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;

@@ -1,8 +1,9 @@
 package dev.quorate.runbooks.cure;
 
-import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.assessment.members.Whereabouts;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.PlanContext;
+
 /// Finds the member that X names. A host also names the member whose data it holds, which the list may have at
 /// another address.
 

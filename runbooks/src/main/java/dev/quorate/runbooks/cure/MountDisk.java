@@ -1,13 +1,11 @@
 package dev.quorate.runbooks.cure;
 
-import dev.quorate.core.cluster.BesideDisk;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.hosts.BesideDisk;
+import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CureCheck;
@@ -16,6 +14,8 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.ArrayList;
 import java.util.List;

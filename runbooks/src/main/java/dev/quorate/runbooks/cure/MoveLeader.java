@@ -1,11 +1,9 @@
 package dev.quorate.runbooks.cure;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
@@ -13,6 +11,8 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.grow;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.steps.JoinSteps;

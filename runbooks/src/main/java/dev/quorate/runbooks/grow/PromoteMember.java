@@ -1,13 +1,13 @@
 package dev.quorate.runbooks.grow;
 
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.grow;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.members.Spares;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.ContainerRun;
+import dev.quorate.core.cluster.hosts.StaticPod;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.StartingVersion;

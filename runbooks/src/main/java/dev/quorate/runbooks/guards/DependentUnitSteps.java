@@ -1,13 +1,13 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Change;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.DependentUnits.Kind;
-import dev.quorate.core.cluster.DependentUnits.State;
-import dev.quorate.core.cluster.DependentUnits.Unit;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.DependentUnits.Kind;
+import dev.quorate.core.cluster.hosts.DependentUnits.State;
+import dev.quorate.core.cluster.hosts.DependentUnits.Unit;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Effects;

@@ -1,10 +1,9 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
@@ -14,6 +13,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;

@@ -1,12 +1,10 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.assessment.safety.Guard;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -20,6 +18,8 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;

@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.hosts.Repairs;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Repairs;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.UnitUrls;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.UnitUrls;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.SettingEdit;

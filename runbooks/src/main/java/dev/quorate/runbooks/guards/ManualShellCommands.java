@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Launch;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.UnitCommands;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.hosts.UnitCommands;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.settings.ManifestEdits;
 import java.util.ArrayList;
 import java.util.List;

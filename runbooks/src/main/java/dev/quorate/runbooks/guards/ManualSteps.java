@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Launch;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.quorate.runbooks.guards;
 
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;

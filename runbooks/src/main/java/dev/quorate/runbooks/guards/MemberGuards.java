@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;

@@ -1,16 +1,16 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.HostFinder;
 import dev.quorate.core.detect.pod.NewStatefulSet;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 import java.util.function.Function;
 

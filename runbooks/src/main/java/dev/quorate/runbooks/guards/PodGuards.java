@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodObstacles;

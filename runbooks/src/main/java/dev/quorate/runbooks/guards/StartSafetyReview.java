@@ -1,9 +1,8 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
@@ -15,6 +14,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.guards;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.assessment.members.Stray;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;

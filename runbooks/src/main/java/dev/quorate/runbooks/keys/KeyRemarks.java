@@ -1,17 +1,17 @@
 package dev.quorate.runbooks.keys;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.KeyPattern;
-import dev.quorate.core.cluster.KubernetesKeys;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.keys.KubernetesKeys;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

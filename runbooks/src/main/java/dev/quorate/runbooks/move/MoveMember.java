@@ -1,13 +1,11 @@
 package dev.quorate.runbooks.move;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.Spares;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.assessment.safety.Guard;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -18,6 +16,8 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;

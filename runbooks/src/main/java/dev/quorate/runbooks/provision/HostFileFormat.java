@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.provision;
 
-import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Locale;

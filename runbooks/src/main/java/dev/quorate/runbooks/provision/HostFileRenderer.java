@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.provision;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.hosts.RaftLogReplay;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.RaftLogReplay;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

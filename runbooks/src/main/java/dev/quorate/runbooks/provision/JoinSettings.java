@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.provision;
 
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

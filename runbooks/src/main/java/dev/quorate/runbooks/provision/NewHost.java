@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.provision;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 
 /// A host that is to become a member, and its member name. Both use only the characters of an [Address], so that they
 /// are safe in a command line, a list of `NAME=URL` and YAML.

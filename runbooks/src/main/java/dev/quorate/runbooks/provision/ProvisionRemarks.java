@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.provision;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;

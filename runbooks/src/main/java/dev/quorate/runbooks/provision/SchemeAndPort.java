@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.provision;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.cluster.V2Backups;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.assessment.backups.V2Backups;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.VersionHazards;
 import java.util.List;

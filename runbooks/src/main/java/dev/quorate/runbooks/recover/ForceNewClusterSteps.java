@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.assessment.backups.KeptCopies;
+import dev.quorate.core.assessment.hosts.RaftLogReplay;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;

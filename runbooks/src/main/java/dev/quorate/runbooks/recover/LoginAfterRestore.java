@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.settings.ShellWords;
 import java.util.Optional;
 

@@ -1,18 +1,18 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.assessment.backups.RestoreChoice;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;

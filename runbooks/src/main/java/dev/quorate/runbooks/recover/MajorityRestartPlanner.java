@@ -1,10 +1,9 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.cluster.versions.Generation;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -15,6 +14,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.assessment.backups.KeptCopies;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.Copy;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.past.HistoryBreak;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.detect.survey.RebuildCommands;

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.health.TrustedMemberList;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.pod.PodAddress;

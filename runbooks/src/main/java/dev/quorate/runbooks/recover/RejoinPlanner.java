@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.RaftLogReplay;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.assessment.hosts.RaftLogReplay;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;

@@ -1,12 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.detect.loss.OwnBackup;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
@@ -16,6 +15,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;

@@ -1,18 +1,18 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ChangeLogState.Span;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.backups.RestoreChoice;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Span;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.DataExtent;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.DataExtent;
+import dev.quorate.core.cluster.data.AsideCopy;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.Launcher;

@@ -1,13 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.backups.KeyLoss;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.loss.RebuildAdvice;
@@ -18,6 +16,8 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;

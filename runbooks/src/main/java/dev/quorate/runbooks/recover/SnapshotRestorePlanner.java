@@ -1,14 +1,13 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Genesis;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.survey.RebuildCommands;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -20,6 +19,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.Launcher;

@@ -1,12 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.health.SplitBrain;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.SplitBrain;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -17,6 +16,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.HostSteps;

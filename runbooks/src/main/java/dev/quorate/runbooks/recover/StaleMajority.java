@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Remark;
 import java.util.List;

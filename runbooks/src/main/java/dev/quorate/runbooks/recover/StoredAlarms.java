@@ -1,8 +1,7 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.steps.Launcher;
 import java.util.List;
 

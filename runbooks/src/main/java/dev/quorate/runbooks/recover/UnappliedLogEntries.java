@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

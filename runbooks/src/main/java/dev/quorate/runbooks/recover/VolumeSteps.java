@@ -1,13 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copy;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.HistoryBreak;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.plan.Ask;
@@ -17,6 +15,8 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.VolumeCheck;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PodLauncher;
 import dev.quorate.runbooks.steps.VerifySteps;

@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.renew;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.hosts.VersionStep;
+import dev.quorate.core.assessment.safety.Guard;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.CureCheck;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Spares;
-import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.assessment.members.Spares;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;

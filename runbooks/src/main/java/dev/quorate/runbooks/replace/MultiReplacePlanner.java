@@ -1,12 +1,11 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Arithmetic;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -16,6 +15,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;

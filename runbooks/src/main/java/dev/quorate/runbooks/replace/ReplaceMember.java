@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.facts.RemovalCheck;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;

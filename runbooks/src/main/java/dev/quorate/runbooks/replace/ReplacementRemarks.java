@@ -1,16 +1,16 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.health.RestoredData;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;

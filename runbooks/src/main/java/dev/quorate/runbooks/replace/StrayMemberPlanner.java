@@ -1,9 +1,8 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.assessment.members.Stray;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.CureCheck;
@@ -14,6 +13,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.PlanPipeline;

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.ContainerRun;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;

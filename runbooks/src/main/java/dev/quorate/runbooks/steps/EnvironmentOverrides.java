@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.SystemdUnit;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.text.Utc;
 
 /// The time of the observation as part of a file's name: `20261122T021140Z`. No two runs of a cluster
 /// have the same, because `RunRecorder.propose` takes only one plan for each second.

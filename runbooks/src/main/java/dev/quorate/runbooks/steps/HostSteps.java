@@ -1,10 +1,9 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.CureCheck;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.text.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;

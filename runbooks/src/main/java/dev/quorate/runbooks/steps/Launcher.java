@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.hosts.RaftLogReplay;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.RaftLogReplay;
-import dev.quorate.core.cluster.Supervisor;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Supervisor;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Generation;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Capability;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.Capability;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.text.Amounts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,8 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.MemberQuota;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.hosts.MemberQuota;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

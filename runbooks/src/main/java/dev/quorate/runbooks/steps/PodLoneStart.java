@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;

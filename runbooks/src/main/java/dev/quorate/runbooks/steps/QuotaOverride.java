@@ -1,16 +1,16 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.hosts.MemberQuota;
+import dev.quorate.core.assessment.hosts.RaftLogReplay;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberQuota;
-import dev.quorate.core.cluster.RaftLogReplay;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Risk;

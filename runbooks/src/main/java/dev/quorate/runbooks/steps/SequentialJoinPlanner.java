@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Step;
 import java.util.ArrayList;

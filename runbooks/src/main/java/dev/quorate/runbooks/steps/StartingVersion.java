@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.health.ClusterVersion;
+import dev.quorate.core.assessment.hosts.VersionStep;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.ClusterVersion;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.Optional;
 
 /// The one answer to "which etcd will start on this host?". A wrapper script or an image's tag may hide that.

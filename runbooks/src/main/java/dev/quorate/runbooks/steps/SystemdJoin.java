@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;

@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Repairs;
-import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.assessment.hosts.Repairs;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,7 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -13,6 +12,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 
 /// Read-only steps that observe the cluster until a condition holds.

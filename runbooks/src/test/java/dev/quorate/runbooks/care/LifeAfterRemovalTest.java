@@ -2,7 +2,7 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;

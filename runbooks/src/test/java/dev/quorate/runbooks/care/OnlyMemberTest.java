@@ -2,8 +2,8 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.plan.Risk;

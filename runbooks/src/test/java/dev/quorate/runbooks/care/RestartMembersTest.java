@@ -2,9 +2,9 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;

@@ -2,15 +2,15 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Launch;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScenePod;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;

@@ -2,9 +2,9 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.rehearsal.SimulatedCluster;

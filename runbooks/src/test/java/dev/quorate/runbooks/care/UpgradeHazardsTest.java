@@ -2,9 +2,9 @@ package dev.quorate.runbooks.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;

@@ -2,16 +2,16 @@ package dev.quorate.runbooks.cure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DataTimes;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;

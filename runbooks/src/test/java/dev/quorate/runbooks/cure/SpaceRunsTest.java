@@ -2,10 +2,10 @@ package dev.quorate.runbooks.cure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.Distribution;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.EtcdCall;

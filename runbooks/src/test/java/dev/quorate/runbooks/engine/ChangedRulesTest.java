@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster;

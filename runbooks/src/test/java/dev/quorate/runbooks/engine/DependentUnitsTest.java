@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.engine;
 
-import static dev.quorate.core.cluster.DependentUnits.State.FAILED;
-import static dev.quorate.core.cluster.DependentUnits.State.RUNNING;
-import static dev.quorate.core.cluster.DependentUnits.State.STOPPED;
+import static dev.quorate.core.cluster.hosts.DependentUnits.State.FAILED;
+import static dev.quorate.core.cluster.hosts.DependentUnits.State.RUNNING;
+import static dev.quorate.core.cluster.hosts.DependentUnits.State.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster;

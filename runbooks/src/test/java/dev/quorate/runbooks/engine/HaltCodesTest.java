@@ -2,7 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.CallOutcome;

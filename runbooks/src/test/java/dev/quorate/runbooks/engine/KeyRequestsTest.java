@@ -2,16 +2,16 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.keys.DeletedKeys;
+import dev.quorate.core.cluster.past.RecordedSnapshotUses.PlannedDeletion;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.keys.KeyFolder;
-import dev.quorate.core.keys.RevertRequest;
+import dev.quorate.core.command.RevertRequest;
+import dev.quorate.core.fingerprint.Fingerprint;
+import dev.quorate.core.gate.keys.KeyFolder;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;

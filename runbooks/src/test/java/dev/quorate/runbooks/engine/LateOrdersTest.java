@@ -2,8 +2,8 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunEvent;

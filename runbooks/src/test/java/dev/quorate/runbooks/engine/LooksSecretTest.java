@@ -2,12 +2,12 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.KeyPattern;
+import dev.quorate.core.cluster.keys.KeyPattern;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PlanPlainText;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.KeysOnlyFolder;

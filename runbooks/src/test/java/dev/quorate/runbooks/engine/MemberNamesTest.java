@@ -2,8 +2,8 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Line;

@@ -7,7 +7,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.IncidentRecord;

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.TestBot;

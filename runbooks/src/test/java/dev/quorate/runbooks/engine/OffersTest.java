@@ -12,7 +12,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.OutboxBot;

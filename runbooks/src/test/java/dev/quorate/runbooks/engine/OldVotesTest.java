@@ -6,7 +6,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;

@@ -3,9 +3,9 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.clienterror.ClientError;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.InformalDecision;

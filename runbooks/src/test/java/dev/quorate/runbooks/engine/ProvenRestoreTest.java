@@ -3,9 +3,9 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;

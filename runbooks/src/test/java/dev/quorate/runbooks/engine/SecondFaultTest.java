@@ -2,8 +2,8 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.assessment.hosts.VersionStep;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.NoticeLayout;
 import dev.quorate.core.notice.Notice;
@@ -13,7 +13,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.port.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.example;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;

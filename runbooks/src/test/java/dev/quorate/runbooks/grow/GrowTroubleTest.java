@@ -2,7 +2,7 @@ package dev.quorate.runbooks.grow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;

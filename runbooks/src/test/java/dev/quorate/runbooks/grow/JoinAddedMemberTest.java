@@ -2,15 +2,15 @@ package dev.quorate.runbooks.grow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.members.UnstartedMemberDetector;
 import dev.quorate.core.json.StoredJson;

@@ -2,11 +2,11 @@ package dev.quorate.runbooks.guards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;

@@ -2,18 +2,18 @@ package dev.quorate.runbooks.guards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Launch;
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Launch;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.care.StopMember;

@@ -2,11 +2,11 @@ package dev.quorate.runbooks.guards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.plan.Commands;
+import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.shell.Commands;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.recover.RecoverCluster;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.Shared;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.care.RestartMembers;

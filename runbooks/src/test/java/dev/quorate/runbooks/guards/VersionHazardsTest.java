@@ -2,8 +2,8 @@ package dev.quorate.runbooks.guards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;

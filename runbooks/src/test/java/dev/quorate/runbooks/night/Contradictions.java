@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.runbooks.night.DataJudge.Copy;
 import dev.quorate.runbooks.snapshot.ModelCluster;
 import dev.quorate.runbooks.snapshot.ModelData;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.HostCertificates;
-import dev.quorate.core.cluster.HostCertificates.CertificateFile;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.TlsFiles;
-import dev.quorate.core.cluster.TlsFiles.Use;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.hosts.HostCertificates;
+import dev.quorate.core.cluster.hosts.HostCertificates.CertificateFile;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.TlsFiles;
+import dev.quorate.core.cluster.hosts.TlsFiles.Use;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;

@@ -1,19 +1,19 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.StartLock;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.assessment.hosts.VersionStep;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.hosts.StartLock;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedAdministrator;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.rehearsal.SimulatedPods;

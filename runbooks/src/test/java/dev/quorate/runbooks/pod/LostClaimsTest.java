@@ -2,7 +2,7 @@ package dev.quorate.runbooks.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.PodBot;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.layout.CardView;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
 import dev.quorate.core.rehearsal.SimulatedPods;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;

@@ -2,9 +2,9 @@ package dev.quorate.runbooks.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;
 import dev.quorate.core.run.RunState;

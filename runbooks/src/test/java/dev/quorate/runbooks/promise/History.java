@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.CallOutcome;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.IncomingMessage.Addressing;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage.Addressing;
+import dev.quorate.core.port.chat.People.Account;
+import dev.quorate.core.port.chat.PlanCheck;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;

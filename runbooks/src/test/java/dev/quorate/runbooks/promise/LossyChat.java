@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.PlanCheck;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.chat.PlanCheck;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.promise;
 
-import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;

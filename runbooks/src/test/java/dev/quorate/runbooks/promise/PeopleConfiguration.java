@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

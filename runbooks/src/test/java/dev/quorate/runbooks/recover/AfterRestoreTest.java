@@ -2,13 +2,13 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;

@@ -2,12 +2,12 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.assessment.backups.KeptCopies;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.run.RunState;

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.cluster.hosts.Supervisor;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.NextRunAction;
 import dev.quorate.core.run.RunEvent;

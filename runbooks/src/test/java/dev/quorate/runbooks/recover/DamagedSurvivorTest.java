@@ -2,12 +2,12 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.stage.RunbookCall;

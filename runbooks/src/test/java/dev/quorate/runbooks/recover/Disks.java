@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;

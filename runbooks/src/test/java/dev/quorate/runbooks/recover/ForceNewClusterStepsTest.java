@@ -2,8 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;

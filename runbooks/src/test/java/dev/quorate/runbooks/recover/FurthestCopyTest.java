@@ -2,14 +2,14 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.V2Store;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;

@@ -2,11 +2,11 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.RunbookCall;

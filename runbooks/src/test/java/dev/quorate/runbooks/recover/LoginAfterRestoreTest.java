@@ -2,9 +2,9 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;

@@ -2,12 +2,12 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;

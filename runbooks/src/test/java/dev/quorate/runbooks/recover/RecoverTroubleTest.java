@@ -2,8 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;

@@ -2,11 +2,11 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster;

@@ -2,11 +2,11 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.runbooks.stage.Golden;

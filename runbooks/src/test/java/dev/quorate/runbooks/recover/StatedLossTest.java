@@ -2,8 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.DataLossText;

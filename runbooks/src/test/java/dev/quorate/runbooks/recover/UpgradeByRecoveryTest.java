@@ -2,11 +2,11 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;

@@ -1,16 +1,16 @@
 package dev.quorate.runbooks.renew;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.ClusterCertificates;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HostCertificates;
-import dev.quorate.core.cluster.HostCertificates.CertificateFile;
-import dev.quorate.core.cluster.HostCertificates.Connections;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.TlsFiles;
-import dev.quorate.core.cluster.TlsFiles.Use;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.hosts.ClusterCertificates;
+import dev.quorate.core.cluster.hosts.HostCertificates;
+import dev.quorate.core.cluster.hosts.HostCertificates.CertificateFile;
+import dev.quorate.core.cluster.hosts.HostCertificates.Connections;
+import dev.quorate.core.cluster.hosts.TlsFiles;
+import dev.quorate.core.cluster.hosts.TlsFiles.Use;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import java.time.Instant;

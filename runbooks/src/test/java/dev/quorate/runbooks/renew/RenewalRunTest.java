@@ -2,12 +2,12 @@ package dev.quorate.runbooks.renew;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.HostCertificates;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.hosts.HostCertificates;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ForwardingHosts;

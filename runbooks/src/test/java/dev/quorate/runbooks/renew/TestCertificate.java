@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.renew;
 
-import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.plan.Action;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RunbookCall;

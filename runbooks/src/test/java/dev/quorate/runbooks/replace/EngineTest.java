@@ -2,9 +2,9 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.hosts.Distribution;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;

@@ -2,9 +2,9 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.runbooks.stage.RunbookCall;

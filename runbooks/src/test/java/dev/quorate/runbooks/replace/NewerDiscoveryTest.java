@@ -2,8 +2,8 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Step;

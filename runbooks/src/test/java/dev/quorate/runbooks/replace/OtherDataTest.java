@@ -2,8 +2,8 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;

@@ -2,11 +2,11 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;

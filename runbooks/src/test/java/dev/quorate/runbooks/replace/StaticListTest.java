@@ -2,11 +2,11 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;

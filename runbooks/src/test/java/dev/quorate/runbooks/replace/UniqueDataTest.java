@@ -2,10 +2,10 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.data.Shared;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.shrink.RemoveMember;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.search;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.search;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.shapes;
 
-import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.rehearsal.ClusterShape.Runner;
 import dev.quorate.core.rehearsal.SimulatedUnits;
 

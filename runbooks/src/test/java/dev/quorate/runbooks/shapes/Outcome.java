@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.shapes;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.plan.VolumeCheck;

@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.shapes;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.rehearsal.ClusterShape;
 import dev.quorate.core.rehearsal.ClusterShape.Omission;
 import dev.quorate.core.rehearsal.ClusterShape.Runner;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.shapes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.rehearsal.ClusterShape.Omission;
 import dev.quorate.core.rehearsal.ClusterShape.Runner;

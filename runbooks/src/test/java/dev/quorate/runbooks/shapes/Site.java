@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.shapes;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.ClusterShape;
 import dev.quorate.core.rehearsal.SabotagedPorts;

@@ -2,9 +2,9 @@ package dev.quorate.runbooks.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;

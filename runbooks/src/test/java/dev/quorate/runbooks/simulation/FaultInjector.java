@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.simulation;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.ChatPort;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.simulation;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.Outbox.Outgoing;

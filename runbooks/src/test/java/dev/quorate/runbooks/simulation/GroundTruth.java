@@ -1,13 +1,13 @@
 package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;

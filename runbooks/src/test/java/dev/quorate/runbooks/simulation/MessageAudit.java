@@ -2,7 +2,7 @@ package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEntry;

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.snapshot;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.snapshot.SnapshotMetadata;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

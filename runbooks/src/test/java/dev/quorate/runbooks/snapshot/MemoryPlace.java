@@ -2,12 +2,12 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.OffSiteStorage;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.snapshot.SnapshotMetadata;
+import dev.quorate.core.testing.SettableClock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

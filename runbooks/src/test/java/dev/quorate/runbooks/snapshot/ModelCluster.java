@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogFolder;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.database.KeyValueFields;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.KeyChange;
 import java.io.ByteArrayOutputStream;

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.cluster.data.StoredChange;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.history.KeyVersion;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.KeyChange;
 import java.util.Comparator;
 import java.util.HashSet;

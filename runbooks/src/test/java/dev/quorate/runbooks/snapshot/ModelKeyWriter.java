@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.KeyRange;
 import dev.quorate.core.port.KeyValueWriter;

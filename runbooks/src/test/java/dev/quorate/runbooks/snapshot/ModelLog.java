@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.RestoreTester;

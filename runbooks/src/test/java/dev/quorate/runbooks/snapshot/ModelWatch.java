@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.RestorePoint;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.core.plan.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;

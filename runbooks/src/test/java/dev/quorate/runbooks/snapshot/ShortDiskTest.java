@@ -2,8 +2,8 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.IncidentRecord;

@@ -2,14 +2,14 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.runbooks.stage.PlanText;
 import java.time.Duration;

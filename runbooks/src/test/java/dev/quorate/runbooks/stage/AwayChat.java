@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.chat.ChatPort;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 

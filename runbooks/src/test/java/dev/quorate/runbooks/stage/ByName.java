@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;

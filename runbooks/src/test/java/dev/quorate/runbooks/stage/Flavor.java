@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.versions.Version;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

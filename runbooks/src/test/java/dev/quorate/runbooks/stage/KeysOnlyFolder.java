@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;

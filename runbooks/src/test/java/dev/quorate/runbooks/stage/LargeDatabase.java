@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.approval.ApprovalDecision;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;

@@ -3,10 +3,10 @@ package dev.quorate.runbooks.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;

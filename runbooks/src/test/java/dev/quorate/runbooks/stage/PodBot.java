@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedPods;
 import dev.quorate.core.rehearsal.SimulatedStatefulSet;

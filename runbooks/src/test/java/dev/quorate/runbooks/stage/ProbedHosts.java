@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;

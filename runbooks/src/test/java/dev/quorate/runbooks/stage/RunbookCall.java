@@ -2,12 +2,10 @@ package dev.quorate.runbooks.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
@@ -15,6 +13,8 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.guards.ManualProcedure;

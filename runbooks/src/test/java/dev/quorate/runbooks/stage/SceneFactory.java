@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.stage;
 
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.data.LogEnd;
 import java.util.Optional;
 
 /// Scenes on hosts of one kind: a scheme, a version, and what has happened to them.

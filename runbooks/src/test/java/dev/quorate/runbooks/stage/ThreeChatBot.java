@@ -2,7 +2,7 @@ package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.chat.People.Account;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.run.Place;

@@ -2,18 +2,18 @@ package dev.quorate.runbooks.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.ContainerRun;
 import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.settings.ExecStartArguments;
+import dev.quorate.core.shell.Commands;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;

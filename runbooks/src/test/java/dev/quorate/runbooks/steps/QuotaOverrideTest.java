@@ -2,10 +2,10 @@ package dev.quorate.runbooks.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.assessment.hosts.RaftLogReplay;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.V2Store;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.replace.ReplaceMember;

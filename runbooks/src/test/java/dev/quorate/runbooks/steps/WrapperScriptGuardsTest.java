@@ -3,7 +3,7 @@ package dev.quorate.runbooks.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.stage.RunbookCall;
 import java.util.List;

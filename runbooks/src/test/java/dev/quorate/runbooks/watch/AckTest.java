@@ -2,7 +2,7 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.notice.Notice;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.runbooks.renew.TestCertificate;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.Clients.PatroniMode;
-import dev.quorate.core.cluster.Clients.PatroniScope;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.keys.Clients.PatroniMode;
+import dev.quorate.core.cluster.keys.Clients.PatroniScope;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.detect.ClientImpact;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;

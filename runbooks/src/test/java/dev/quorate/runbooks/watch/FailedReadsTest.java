@@ -2,13 +2,13 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DataTimes;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.text.Utc;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;

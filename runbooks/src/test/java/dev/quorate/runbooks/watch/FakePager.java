@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.watch;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.DeadMansSwitch;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.DeadMansSwitch;
+import dev.quorate.core.port.chat.Pager;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package dev.quorate.runbooks.watch;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.V2Store;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.data.V2Store;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;

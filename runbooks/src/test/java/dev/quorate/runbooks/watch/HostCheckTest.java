@@ -2,7 +2,7 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.detect.DeclaredCodes;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Severity;

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.certificates.Contact;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;

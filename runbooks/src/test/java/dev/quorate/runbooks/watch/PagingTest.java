@@ -3,7 +3,7 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.Pager;
 import dev.quorate.core.watch.alert.IncomingAlert;
 import java.time.Duration;
 import java.util.List;

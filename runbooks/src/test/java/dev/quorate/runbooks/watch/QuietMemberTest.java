@@ -2,7 +2,7 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import java.time.Duration;
 import java.util.stream.IntStream;

@@ -2,8 +2,7 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentFault;
@@ -20,6 +19,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.watch;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;

@@ -2,10 +2,10 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.runbooks.stage.Golden;

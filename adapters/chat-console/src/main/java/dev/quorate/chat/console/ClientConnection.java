@@ -1,10 +1,10 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.MessageHandler;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// Findings as `--json` has them, in the chat and in the shell.

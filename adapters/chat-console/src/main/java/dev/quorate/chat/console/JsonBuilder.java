@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 
 /// Builds a JSON object field by field, in order. Escapes every string and writes an empty string as null.

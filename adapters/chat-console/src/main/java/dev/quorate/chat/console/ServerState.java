@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
 import java.nio.file.Files;

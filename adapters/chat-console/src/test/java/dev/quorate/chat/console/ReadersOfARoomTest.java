@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.warnings.RecentWarnings;
 import dev.quorate.core.finding.Clue;

@@ -12,7 +12,7 @@ import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.MessageHandler;
+import dev.quorate.core.port.chat.People;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,10 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+
 /// Remembers our latest posts as the server acknowledged them, to recognize an edit by somebody else. The server sets
 /// `edit_at` at each change of the text or the files, so an edit shows even after it was taken back.
 

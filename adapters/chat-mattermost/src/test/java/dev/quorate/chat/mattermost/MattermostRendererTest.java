@@ -3,9 +3,7 @@ package dev.quorate.chat.mattermost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.delivery.chat.ChatRenderer;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
@@ -14,6 +12,8 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

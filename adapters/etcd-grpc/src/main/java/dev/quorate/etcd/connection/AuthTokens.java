@@ -1,7 +1,7 @@
 package dev.quorate.etcd.connection;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.NetworkDeadline;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleListRequest;

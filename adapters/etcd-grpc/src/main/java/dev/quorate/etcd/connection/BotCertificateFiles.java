@@ -1,7 +1,7 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.network.PrivateKeys;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

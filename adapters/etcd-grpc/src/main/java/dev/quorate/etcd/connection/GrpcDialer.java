@@ -1,6 +1,6 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import io.etcd.jetcd.Client;
 import io.grpc.ClientInterceptor;

@@ -1,10 +1,10 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.SshTunnelPort;
+import dev.quorate.core.text.Amounts;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;

@@ -1,7 +1,7 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.SshTunnelPort;
 import io.grpc.Deadline;

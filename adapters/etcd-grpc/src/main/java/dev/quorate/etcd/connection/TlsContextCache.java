@@ -1,9 +1,9 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.network.PrivateKeys;
 import dev.quorate.core.network.WholeFile;
+import dev.quorate.core.text.Sha256;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

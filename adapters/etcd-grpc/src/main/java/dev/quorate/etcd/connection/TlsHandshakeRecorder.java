@@ -1,6 +1,6 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.Principal;

@@ -1,6 +1,6 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.IdleSockets.Connection;
 import java.io.BufferedInputStream;

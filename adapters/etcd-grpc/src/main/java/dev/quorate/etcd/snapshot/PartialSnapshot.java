@@ -1,8 +1,8 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Clients;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.keys.Clients;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.StoredAuth;

@@ -1,8 +1,8 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.EtcdDatabase;
 import dev.quorate.core.database.FileByteSource;
 import java.io.IOException;

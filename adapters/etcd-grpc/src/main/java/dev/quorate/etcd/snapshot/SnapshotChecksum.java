@@ -1,6 +1,6 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotLogin;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.OffSiteStorage;

@@ -1,11 +1,11 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotLogin;
-import dev.quorate.core.cluster.SnapshotLogin.Cause;
+import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin;
+import dev.quorate.core.cluster.snapshots.SnapshotLogin.Cause;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.StoredAuth;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.etcd.connection.BotCertificateFiles;
 import dev.quorate.etcd.connection.CredentialsUnavailableException;
 import dev.quorate.etcd.connection.EtcdAccess;

@@ -1,7 +1,7 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.IOException;
 import java.nio.channels.Channels;

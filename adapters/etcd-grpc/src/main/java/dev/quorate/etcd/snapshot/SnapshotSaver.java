@@ -1,13 +1,13 @@
 package dev.quorate.etcd.snapshot;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.CallOutcome.NotNow;
 import dev.quorate.core.port.CallOutcome.Refused;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SnapshotReader.TransferListener;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDialer;

@@ -3,10 +3,10 @@ package dev.quorate.etcd.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Provenance;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.port.Disk;
 import java.io.IOException;

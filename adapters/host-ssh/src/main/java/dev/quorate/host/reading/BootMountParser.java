@@ -1,8 +1,8 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.BootFacts;
-import dev.quorate.core.cluster.MountAtBoot;
-import dev.quorate.core.cluster.MountAtBoot.Outcome;
+import dev.quorate.core.cluster.hosts.BootFacts;
+import dev.quorate.core.cluster.hosts.MountAtBoot;
+import dev.quorate.core.cluster.hosts.MountAtBoot.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.ContainerRun;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.StaticPod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.DependentUnits;
-import dev.quorate.core.cluster.DependentUnits.Kind;
-import dev.quorate.core.cluster.DependentUnits.State;
+import dev.quorate.core.cluster.hosts.DependentUnits;
+import dev.quorate.core.cluster.hosts.DependentUnits.Kind;
+import dev.quorate.core.cluster.hosts.DependentUnits.State;
 import dev.quorate.host.script.ScriptArguments;
 import java.util.ArrayDeque;
 import java.util.Arrays;

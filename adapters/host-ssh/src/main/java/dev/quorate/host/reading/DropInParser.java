@@ -1,6 +1,6 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.HostView.DropIn;
+import dev.quorate.core.cluster.hosts.HostView.DropIn;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -3,7 +3,7 @@ package dev.quorate.host.reading;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorate.core.cluster.HostView.ConfigFile;
+import dev.quorate.core.cluster.hosts.HostView.ConfigFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;

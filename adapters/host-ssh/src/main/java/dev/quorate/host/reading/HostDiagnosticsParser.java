@@ -1,13 +1,13 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.BootFacts;
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.EtcdProcess;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.HostLookups;
-import dev.quorate.core.cluster.HostTimes;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.hosts.BootFacts;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.hosts.HostLookups;
+import dev.quorate.core.cluster.hosts.HostTimes;
+import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogLine.Source;
+import dev.quorate.core.cluster.logs.WarningLog;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /// Reads the logs in the report of examine.sh or warnings.sh, and merges them by time.
 
 public record HostLogParser(ScriptOutput report, Redactor redaction) {

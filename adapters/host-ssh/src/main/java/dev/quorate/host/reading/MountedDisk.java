@@ -1,6 +1,6 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.MountAtBoot.Outcome;
+import dev.quorate.core.cluster.hosts.MountAtBoot.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

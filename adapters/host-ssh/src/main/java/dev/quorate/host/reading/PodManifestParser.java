@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.hosts.Container;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

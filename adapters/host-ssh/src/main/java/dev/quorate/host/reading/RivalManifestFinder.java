@@ -1,7 +1,7 @@
 package dev.quorate.host.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.settings.SettingNames;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.PeerConnection;
+import dev.quorate.core.cluster.hosts.PeerConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;

@@ -1,7 +1,7 @@
 package dev.quorate.host.reading;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.host.script.ScriptArguments;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.quorate.host.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.HostView.ConfigFile;
-import dev.quorate.core.cluster.HostView.DropIn;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.hosts.HostView.ConfigFile;
+import dev.quorate.core.cluster.hosts.HostView.DropIn;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.StartLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.host.script;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.assessment.hosts.Repairs;
+import dev.quorate.core.cluster.hosts.Container;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.quorate.host.script;
 
-import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.redaction.Redactor;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.quorate.host.ssh;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;

@@ -1,7 +1,7 @@
 package dev.quorate.host.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;

@@ -1,7 +1,7 @@
 package dev.quorate.host.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.Clock;
 import dev.quorate.host.ssh.KnownHostsLine.Kind;
 import java.security.PublicKey;

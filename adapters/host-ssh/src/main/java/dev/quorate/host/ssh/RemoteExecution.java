@@ -1,6 +1,6 @@
 package dev.quorate.host.ssh;
 
-import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.quorate.host.ssh;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

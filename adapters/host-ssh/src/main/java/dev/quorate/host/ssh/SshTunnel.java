@@ -1,8 +1,8 @@
 package dev.quorate.host.ssh;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;

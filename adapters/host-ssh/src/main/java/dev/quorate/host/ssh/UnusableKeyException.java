@@ -1,6 +1,6 @@
 package dev.quorate.host.ssh;
 
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.host.script.ScriptOutcome;
 
 /// We have nothing to log in with. `why` is one clause, `advice` a sentence.

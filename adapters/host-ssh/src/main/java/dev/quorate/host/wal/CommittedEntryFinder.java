@@ -1,7 +1,7 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;

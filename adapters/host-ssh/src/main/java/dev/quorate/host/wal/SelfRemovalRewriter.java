@@ -1,6 +1,6 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.V2Writes;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.V2Writes;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

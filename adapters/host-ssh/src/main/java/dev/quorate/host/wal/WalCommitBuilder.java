@@ -1,8 +1,8 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptCommand;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 
 /// Follows a log's records and finds out whether it still has every entry that its member ever applied. A start with
 /// force-new-cluster drops entries and keeps their effect on the database. It then uses their indexes again, and

@@ -1,9 +1,9 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.WalIdentity;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,14 +1,14 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.StoredMembership;
-import dev.quorate.core.cluster.StoredMembership.ConfChange;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.data.StoredMembership;
+import dev.quorate.core.cluster.data.StoredMembership.ConfChange;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.database.EtcdDatabase;
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.port.WalResult.Damaged;

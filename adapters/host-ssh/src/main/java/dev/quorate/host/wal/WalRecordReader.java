@@ -1,6 +1,6 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.V2Writes;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.Shared;
+import dev.quorate.core.cluster.data.V2Writes;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.EtcdDatabase;
 import dev.quorate.host.script.ScriptLineReader;

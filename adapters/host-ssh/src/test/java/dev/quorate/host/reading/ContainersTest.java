@@ -2,8 +2,8 @@ package dev.quorate.host.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.ContainerRun;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.host.ContainerLogParser;
 import dev.quorate.host.Fixtures;
 import java.time.Instant;

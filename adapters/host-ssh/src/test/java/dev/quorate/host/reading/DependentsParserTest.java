@@ -2,7 +2,7 @@ package dev.quorate.host.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DependentUnits.Unit;
+import dev.quorate.core.cluster.hosts.DependentUnits.Unit;
 import org.junit.jupiter.api.Test;
 
 class DependentsParserTest {

@@ -2,13 +2,13 @@ package dev.quorate.host.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.DataTimes;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.HostView.DropIn;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.HostView.DropIn;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.host.Fixtures;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.quorate.host.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.Symptoms.AbsentMount;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.hosts.Symptoms.AbsentMount;
 import dev.quorate.host.Fixtures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

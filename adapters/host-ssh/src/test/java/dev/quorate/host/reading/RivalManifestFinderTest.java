@@ -2,8 +2,8 @@ package dev.quorate.host.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Container.Rival;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.Container.Rival;
 import dev.quorate.host.ScriptResult;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;

@@ -3,8 +3,8 @@ package dev.quorate.host.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.host.DirectoryLock;
 import dev.quorate.host.ScriptResult;
 import java.io.IOException;

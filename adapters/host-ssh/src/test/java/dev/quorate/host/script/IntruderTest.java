@@ -3,11 +3,11 @@ package dev.quorate.host.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Sha256;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.host.HostActionRunner;
 import dev.quorate.host.ScriptResult;
 import java.io.IOException;

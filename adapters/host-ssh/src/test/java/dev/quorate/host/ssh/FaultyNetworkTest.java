@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Unreached;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.testing.Await;

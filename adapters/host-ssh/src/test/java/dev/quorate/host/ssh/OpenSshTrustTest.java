@@ -2,8 +2,8 @@ package dev.quorate.host.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.Fixtures;
 import dev.quorate.host.ScriptedHost;

@@ -3,9 +3,9 @@ package dev.quorate.host.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.HostView.Obstacle;
-import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.cluster.hosts.HostView.Unreached;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.Fixtures;
 import dev.quorate.host.ScriptedHost;

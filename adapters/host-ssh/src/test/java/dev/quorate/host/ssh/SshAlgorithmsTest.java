@@ -2,7 +2,7 @@ package dev.quorate.host.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.TestClock;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.quorate.host.wal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.data.LogEntry;
+import dev.quorate.core.cluster.data.Shared;
 import dev.quorate.host.RealMember;
 import dev.quorate.host.WalWriter;
 import dev.quorate.host.script.HostScript;

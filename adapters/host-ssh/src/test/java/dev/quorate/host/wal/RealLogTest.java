@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.data.DatabaseEnd;
+import dev.quorate.core.cluster.data.LogEnd;
+import dev.quorate.core.cluster.data.StoredChange;
+import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.EtcdDatabase;
 import dev.quorate.core.testing.Await;

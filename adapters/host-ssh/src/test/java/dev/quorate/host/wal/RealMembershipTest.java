@@ -3,7 +3,7 @@ package dev.quorate.host.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
-import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.data.StoredMembers;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.RealMember;
 import dev.quorate.host.ScriptResult;

@@ -2,7 +2,7 @@ package dev.quorate.host.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;

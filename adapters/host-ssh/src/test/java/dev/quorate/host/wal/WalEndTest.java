@@ -3,7 +3,7 @@ package dev.quorate.host.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.data.LogEnd;
 import dev.quorate.host.WalWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,7 +2,7 @@ package dev.quorate.host.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.data.LogEnd;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.port.WalResult.NotRead;
 import dev.quorate.core.port.WalResult.Read;

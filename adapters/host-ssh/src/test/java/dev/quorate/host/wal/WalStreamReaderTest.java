@@ -3,7 +3,7 @@ package dev.quorate.host.wal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.data.LogEnd;
 import dev.quorate.host.WalWriter;
 import dev.quorate.host.script.HostScript;
 import java.io.ByteArrayInputStream;

@@ -1,8 +1,8 @@
 package dev.quorate.http.monitoring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;

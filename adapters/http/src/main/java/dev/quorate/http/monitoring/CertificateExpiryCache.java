@@ -1,7 +1,7 @@
 package dev.quorate.http.monitoring;
 
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import java.time.Instant;
 import java.util.EnumMap;

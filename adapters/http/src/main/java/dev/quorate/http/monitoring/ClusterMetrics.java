@@ -1,11 +1,11 @@
 package dev.quorate.http.monitoring;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.cluster.snapshots.Proof;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.watch.ClusterStatus;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.layout.CardHeadline;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.http.HttpCall;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.IncidentSummary;

@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.http.HttpCall;
 import java.time.Duration;
 import java.util.List;

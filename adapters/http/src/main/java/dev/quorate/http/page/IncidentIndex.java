@@ -1,13 +1,13 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.util.List;
 
 /// One incident: its facts, its plans and its timeline.

@@ -1,11 +1,11 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.text.Amounts;
 import java.util.Comparator;
 import java.util.List;
 

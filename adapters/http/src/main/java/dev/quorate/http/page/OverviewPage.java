@@ -1,13 +1,13 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.http.HttpCall;

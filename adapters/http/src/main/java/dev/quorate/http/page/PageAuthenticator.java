@@ -1,8 +1,8 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.People;
-import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.port.chat.SignInLinks;
 import dev.quorate.http.HttpCall;
 import dev.quorate.http.HttpReply;
 import java.net.URI;

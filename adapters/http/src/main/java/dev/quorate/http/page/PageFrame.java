@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.text.Utc;
 import dev.quorate.http.HttpCall;
 import java.time.Duration;
 import java.time.Instant;

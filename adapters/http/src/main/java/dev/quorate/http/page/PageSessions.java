@@ -1,11 +1,11 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.People;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.port.chat.People.Account;
+import dev.quorate.core.port.chat.SignInLinks;
+import dev.quorate.core.text.Sha256;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.postmortem.Appendix;
 import dev.quorate.core.postmortem.Postmortem;
 import dev.quorate.core.postmortem.TimelineRow;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

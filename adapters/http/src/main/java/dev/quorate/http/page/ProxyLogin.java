@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.http.HttpCall;
 import java.net.InetAddress;
 import java.util.Collections;

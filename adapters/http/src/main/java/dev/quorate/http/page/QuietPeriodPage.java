@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.QuietPeriods;
 
 /// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or host output.

@@ -1,8 +1,8 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

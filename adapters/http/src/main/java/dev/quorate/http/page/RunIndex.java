@@ -1,16 +1,16 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.layout.CardHeadline;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.CardRow;
 import dev.quorate.core.layout.CardView;
@@ -11,10 +10,11 @@ import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.PhaseRows;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.plan.Commands;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.shell.Commands;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.run.RunId;

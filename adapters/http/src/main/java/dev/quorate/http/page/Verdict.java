@@ -1,10 +1,10 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;

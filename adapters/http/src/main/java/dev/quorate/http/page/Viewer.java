@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.port.Inventory;
 import java.util.Map;

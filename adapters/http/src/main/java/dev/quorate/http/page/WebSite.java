@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
@@ -12,8 +12,8 @@ import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.NetworkDeadline;
-import dev.quorate.core.port.People;
-import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.port.chat.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.redaction.Redactor;

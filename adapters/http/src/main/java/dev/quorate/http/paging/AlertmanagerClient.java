@@ -2,7 +2,7 @@ package dev.quorate.http.paging;
 
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.quorate.core.port.Pager;
+import dev.quorate.core.port.chat.Pager;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

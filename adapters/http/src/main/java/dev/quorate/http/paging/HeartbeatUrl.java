@@ -3,7 +3,7 @@ package dev.quorate.http.paging;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import dev.quorate.core.port.DeadMansSwitch;
+import dev.quorate.core.port.chat.DeadMansSwitch;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,9 +1,9 @@
 package dev.quorate.http.paging;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package dev.quorate.http.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.snapshots.Proof;
 import org.junit.jupiter.api.Test;
 
 final class BadgeTest {

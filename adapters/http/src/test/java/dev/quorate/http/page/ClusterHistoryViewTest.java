@@ -2,8 +2,8 @@ package dev.quorate.http.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.past.Past;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

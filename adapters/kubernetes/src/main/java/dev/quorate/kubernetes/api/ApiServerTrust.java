@@ -1,6 +1,6 @@
 package dev.quorate.kubernetes.api;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package dev.quorate.kubernetes.api;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.quorate.kubernetes.api;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.network.PrivateKeys;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.ContainerShell;
+import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;

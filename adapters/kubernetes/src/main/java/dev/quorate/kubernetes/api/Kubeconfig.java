@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.File;
 import java.nio.file.Files;

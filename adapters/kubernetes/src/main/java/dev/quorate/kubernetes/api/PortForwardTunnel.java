@@ -1,7 +1,7 @@
 package dev.quorate.kubernetes.api;
 
-import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;

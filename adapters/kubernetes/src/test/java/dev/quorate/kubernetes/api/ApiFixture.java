@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorate.core.network.JavaProxyDefaults;
 import dev.quorate.core.redaction.Redactor;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
 import dev.quorate.kubernetes.api.fake.TestAuthority;
 import java.io.IOException;

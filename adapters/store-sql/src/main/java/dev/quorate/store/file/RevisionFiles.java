@@ -1,8 +1,8 @@
 package dev.quorate.store.file;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.store.RevisionStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;

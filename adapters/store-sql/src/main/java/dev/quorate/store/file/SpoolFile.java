@@ -1,9 +1,9 @@
 package dev.quorate.store.file;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.Slice;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,9 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.store.Inbox;
 import dev.quorate.core.port.store.Inbox.UnfinishedMessage;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.run.AuditCheckpoint;
+import dev.quorate.core.text.Sha256;
 import java.util.Map;
 
 /// An event as read during a scan of the whole record, with only the fields needed to verify its hash.

@@ -1,6 +1,6 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.json.CoreTypeIntrospector;
 import dev.quorate.core.port.store.AuditRecord;

@@ -1,6 +1,6 @@
 package dev.quorate.store.table;
 
-import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.text.Sha256;
 
 /// An event as it is stored, with its place in the whole record and the hash over everything up to it.
 ///

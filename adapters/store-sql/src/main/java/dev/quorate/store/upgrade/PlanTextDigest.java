@@ -1,8 +1,8 @@
 package dev.quorate.store.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.plan.Digest;
+import dev.quorate.core.text.Sha256;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

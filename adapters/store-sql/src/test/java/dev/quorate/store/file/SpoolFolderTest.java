@@ -2,10 +2,10 @@ package dev.quorate.store.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,14 +4,14 @@ import static dev.quorate.core.json.CoreTypeIntrospector.kebabCaseName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.JournalContract.EventSamples;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.PodWork;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEvent;
 import java.io.IOException;

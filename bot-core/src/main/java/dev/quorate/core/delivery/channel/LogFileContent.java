@@ -2,9 +2,9 @@ package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.delivery.chat.ConcatenatedBody;
 import dev.quorate.core.delivery.chat.FileBody;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.Slice;
+import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,5 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
@@ -11,6 +10,7 @@ import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.text.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.channel.AlarmThread.PostedReport;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.IncidentTurn;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.text.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.quorate.core.delivery.chat;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.delivery.chat.AccountRefusals.LookupException;
 import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,18 +1,18 @@
 package dev.quorate.core.detect.bot;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ChangeLogState;
-import dev.quorate.core.cluster.ChangeLogState.Cause;
-import dev.quorate.core.cluster.ChangeLogState.Interruption;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Cause;
+import dev.quorate.core.cluster.snapshots.ChangeLogState.Interruption;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,16 +1,17 @@
 package dev.quorate.core.detect.bot;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.ArrayList;
 import java.util.List;
+
 /// A member is up, but the bot cannot log in on its host. It could neither explain nor repair a fault there.
 
 public final class HostLoginDetector implements Detector {

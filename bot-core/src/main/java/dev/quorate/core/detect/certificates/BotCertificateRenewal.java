@@ -1,12 +1,12 @@
 package dev.quorate.core.detect.certificates;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.HostCertificates;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.TlsFiles;
-import dev.quorate.core.cluster.TlsFiles.Use;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.hosts.HostCertificates;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.TlsFiles;
+import dev.quorate.core.cluster.hosts.TlsFiles.Use;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.quorate.core.detect.certificates;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.hosts.ClusterCertificates;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Finding;

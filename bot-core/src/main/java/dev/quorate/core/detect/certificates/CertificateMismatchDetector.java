@@ -1,21 +1,21 @@
 package dev.quorate.core.detect.certificates;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.SettingNames;
 import java.time.Instant;
 import java.util.List;

@@ -1,19 +1,19 @@
 package dev.quorate.core.detect.certificates;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.certificates.Credentials;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Utc;
 import java.util.List;
 import java.util.Optional;
 

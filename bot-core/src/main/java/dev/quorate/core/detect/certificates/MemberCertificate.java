@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.certificates;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.Symptoms;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.hosts.Symptoms;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.ObservedMember;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
 import java.util.Collection;
 import java.util.EnumMap;

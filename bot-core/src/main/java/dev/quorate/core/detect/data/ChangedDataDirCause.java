@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

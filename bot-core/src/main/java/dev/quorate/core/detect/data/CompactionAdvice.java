@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.data;
 
+import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostSettings;

@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.HostView.DataDirectory;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.ParsedLine;
+import dev.quorate.core.cluster.hosts.HostView.DataDirectory;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.logs.ParsedLine;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;

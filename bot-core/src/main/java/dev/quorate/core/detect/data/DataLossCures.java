@@ -1,20 +1,20 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.BesideDisk;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.RestoredData;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.health.RestoredData;
+import dev.quorate.core.assessment.hosts.BesideDisk;
+import dev.quorate.core.assessment.hosts.StopAdvice;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.facts.LostWritesCheck;
 import dev.quorate.core.detect.facts.ObservedHost;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.

@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.backups.KeptCopies;
+import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.data.AsideCopy;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.detect.facts.ObservedHost;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.backups.KeyLoss;
+import dev.quorate.core.assessment.backups.RestoreReach;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DeletedKeys;
-import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.cluster.keys.DeletedKeys;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.assessment.hosts.StopAdvice;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.FatalLine;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;

@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.Copy;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.DataPresence;
-import dev.quorate.core.cluster.DataTimes;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.data.DataPresence;
+import dev.quorate.core.cluster.data.DataTimes;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import java.time.Instant;
 import java.util.List;

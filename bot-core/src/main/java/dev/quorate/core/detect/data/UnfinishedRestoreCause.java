@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.RestoredData;
-import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.assessment.health.RestoredData;
+import dev.quorate.core.assessment.safety.StartSafety;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;

@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.data;
 
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView.DataDirectory;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.Copy;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView.DataDirectory;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;

@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.Clients;
+import dev.quorate.core.cluster.keys.Clients;
 
 /// Names the clients to restart after a rollback, whoever has made it. Their caches still hold the newer data.
 public record ClientRestarts(Clients clients) {

@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.GoIntegers;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

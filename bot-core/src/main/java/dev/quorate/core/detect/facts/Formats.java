@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import java.util.Locale;
 
 /// Formats numbers and foreign names for a finding.

@@ -1,12 +1,12 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.assessment.hosts.StopAdvice;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.assessment.safety.StartVerdict;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

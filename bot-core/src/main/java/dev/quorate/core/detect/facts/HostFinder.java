@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.WalIdentity;
+import dev.quorate.core.cluster.data.WalIdentity;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Continuity;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.past.Continuity;
+import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.plan.Verdict;
 
 /// Whether the cluster still has the writes that it had. It holds only if the members were asked for keys that the bot

@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.Optional;
 
 /// A database that is mostly old revisions. etcd reads them all at each start. The members hold the same history, so

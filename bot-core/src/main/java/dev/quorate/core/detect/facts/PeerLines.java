@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.logs.LogPattern;
 
 /// Patterns that say which other member a line is about. Use them with [LogPattern#captures].
 public final class PeerLines {

@@ -1,19 +1,19 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterVersion;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.ClusterVersion;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Contents.Followers;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.keys.Contents.Followers;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Optional;
 
 /// The one answer to "may this member be removed, although it does not answer the bot?". Its silence alone proves

@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostSupervisor;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.UnitCommands;
+import dev.quorate.core.assessment.hosts.StopAdvice;
+import dev.quorate.core.cluster.hosts.HostSupervisor;
+import dev.quorate.core.cluster.hosts.UnitCommands;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.SettingPlace.Spot;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

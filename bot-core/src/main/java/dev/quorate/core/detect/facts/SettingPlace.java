@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 

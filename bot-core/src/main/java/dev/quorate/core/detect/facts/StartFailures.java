@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.facts;
 
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;

@@ -1,19 +1,20 @@
 package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogLine.Source;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
+
 /// The lines of a log that still say something about the present: those of etcd's last start, and none from before it
 /// last became ready. A start that has only just begun has said nothing yet, so the one before it counts too.
 

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.versions.DroppedFlags;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;

@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BlockedPort;
+import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.UnitUrls;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.BlockedPort;
+import dev.quorate.core.cluster.hosts.UnitUrls;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -13,10 +13,10 @@ import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BootFacts;
-import dev.quorate.core.cluster.MountAtBoot;
-import dev.quorate.core.cluster.MountAtBoot.Outcome;
+import dev.quorate.core.cluster.hosts.BootFacts;
+import dev.quorate.core.cluster.hosts.MountAtBoot;
+import dev.quorate.core.cluster.hosts.MountAtBoot.Outcome;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

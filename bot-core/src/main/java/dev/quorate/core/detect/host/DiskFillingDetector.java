@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.SteadyGrowth;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.DataPart;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.DataPart;
+import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

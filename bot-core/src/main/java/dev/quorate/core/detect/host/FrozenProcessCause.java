@@ -1,15 +1,16 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.EtcdProcess;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.Optional;
+
 /// etcd's process exists and gets no CPU time. It accepts connections and answers nothing.
 
 public final class FrozenProcessCause implements HostCause {

@@ -1,9 +1,8 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.SizedFile;
-import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.SizedFile;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -12,6 +11,7 @@ import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,22 +1,22 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostExam.SizedFile;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.SystemdUnit;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.HostExam.SizedFile;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.SystemdUnit;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogLine.Source;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.members.LeftoverMemberDetector;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;

@@ -1,18 +1,18 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.StaticPod;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

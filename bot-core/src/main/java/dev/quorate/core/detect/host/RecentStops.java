@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.past.Past;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;

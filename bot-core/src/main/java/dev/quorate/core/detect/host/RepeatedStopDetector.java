@@ -1,20 +1,20 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// A member that serves between its stops.

@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

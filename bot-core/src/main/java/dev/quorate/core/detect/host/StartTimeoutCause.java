@@ -1,8 +1,7 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -12,6 +11,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Optional;
 

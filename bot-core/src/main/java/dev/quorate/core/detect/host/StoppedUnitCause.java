@@ -1,13 +1,12 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.ParsedLine;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartVerdict;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.logs.ParsedLine;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -16,11 +15,12 @@ import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Mask;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Utc;
 import java.util.List;
 import java.util.Optional;
 

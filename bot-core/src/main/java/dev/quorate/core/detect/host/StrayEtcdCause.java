@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.assessment.hosts.StopAdvice;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.hosts.Container;
+import dev.quorate.core.cluster.hosts.StaticPod;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.Optional;
 
 /// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits

@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;

@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;

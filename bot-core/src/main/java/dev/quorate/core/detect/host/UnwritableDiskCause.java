@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.logs.LogLine.Source;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;

@@ -1,12 +1,12 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.EtcdCommand;
-import dev.quorate.core.cluster.HostExam.DataPart;
+import dev.quorate.core.assessment.hosts.EtcdCommand;
+import dev.quorate.core.cluster.hosts.HostExam.DataPart;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Optional;
 

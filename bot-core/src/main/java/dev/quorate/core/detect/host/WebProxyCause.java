@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.NoProxyList;
-import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.UnitUrls;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.assessment.health.TrustedMemberList;
+import dev.quorate.core.assessment.hosts.StopAdvice;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.NoProxyList;
+import dev.quorate.core.cluster.hosts.UnitUrls;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.HostSettings;

@@ -1,19 +1,19 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView.DataDirectory;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.RestoredData;
+import dev.quorate.core.assessment.health.RestoredData;
+import dev.quorate.core.cluster.hosts.HostView.DataDirectory;
+import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.data.MisplacedWalCause;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.members.JoinAdvice;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.Optional;
 import java.util.TreeSet;
 

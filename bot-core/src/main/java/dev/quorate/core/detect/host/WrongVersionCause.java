@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.host;
 
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.ParsedLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.logs.ParsedLine;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;

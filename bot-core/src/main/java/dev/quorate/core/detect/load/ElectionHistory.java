@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.load;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Histogram;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.metrics.Histogram;
+import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,18 +1,18 @@
 package dev.quorate.core.detect.load;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Histogram;
-import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.metrics.Histogram;
+import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.load;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// The leader keeps changing. That is a symptom, so it is reported only where no cause is seen.

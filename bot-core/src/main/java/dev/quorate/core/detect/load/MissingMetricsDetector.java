@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.load;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.MetricsUrls;
+import dev.quorate.core.cluster.hosts.MetricsUrls;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// Says what could not be checked, so that silence is not taken for health.

@@ -1,19 +1,19 @@
 package dev.quorate.core.detect.loss;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.health.TrustedMemberList;
+import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StaticPod;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.StaticPod;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.StorageCures;
 import dev.quorate.core.detect.survey.Candidate;
 import dev.quorate.core.detect.survey.Location;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,21 +1,21 @@
 package dev.quorate.core.detect.loss;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.health.SplitBrain;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.stream.Collectors;
 

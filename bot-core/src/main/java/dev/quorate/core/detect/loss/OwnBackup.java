@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.loss;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Capability;
+import dev.quorate.core.assessment.backups.V2Backups;
+import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.cluster.V2Backups;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.detect.data.DataMove;
 import dev.quorate.core.detect.survey.RebuildCommands;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package dev.quorate.core.detect.members;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 

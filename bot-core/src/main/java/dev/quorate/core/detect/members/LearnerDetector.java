@@ -1,20 +1,20 @@
 package dev.quorate.core.detect.members;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.assessment.safety.Guard;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 
 /// A learner is listed. It has no vote, and keeps other members from being added.

@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.members;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.DataComparison;
+import dev.quorate.core.assessment.health.SplitBrain;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EndpointView.Answered;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView.Answered;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

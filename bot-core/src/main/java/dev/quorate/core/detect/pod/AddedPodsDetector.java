@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

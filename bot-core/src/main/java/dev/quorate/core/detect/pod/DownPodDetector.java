@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodWork;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.remedy.PodWork;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

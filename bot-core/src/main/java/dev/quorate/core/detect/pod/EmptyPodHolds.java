@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copy;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HistoryBreak;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.past.HistoryBreak;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.detect.data.ForeignDataCause;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.OpenRun;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.text.Amounts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

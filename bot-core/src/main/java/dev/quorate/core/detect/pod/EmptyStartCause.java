@@ -1,11 +1,10 @@
 package dev.quorate.core.detect.pod;
 
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
@@ -14,6 +13,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

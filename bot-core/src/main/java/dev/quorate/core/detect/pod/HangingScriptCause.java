@@ -1,15 +1,15 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.StartScript;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.pods.StartScript;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;

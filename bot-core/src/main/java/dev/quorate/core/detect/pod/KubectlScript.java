@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodStorage;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.StatefulSetFacts;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodStorage;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.pods.StatefulSetFacts;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
 import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
 
 /// The advice for whatever cannot be shown to be safe in the StatefulSet as it is: a restore into a new one. The old
 /// one stays, so nothing is lost if that fails.

@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,13 +1,9 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.plan.Action;
@@ -16,6 +12,10 @@ import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;

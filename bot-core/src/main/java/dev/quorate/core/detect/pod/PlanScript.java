@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.shell.Commands;
 import java.util.Optional;
 
 /// A plan for pods as commands that a person pastes. Each step becomes its action, and the wait or the comparison that

@@ -1,12 +1,12 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.TrustedMemberList;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StatefulSetPod;
-import dev.quorate.core.cluster.Version;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.hosts.StatefulSetPod;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

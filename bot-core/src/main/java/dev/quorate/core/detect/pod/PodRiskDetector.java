@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.pods.PodStorage;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
 
 /// The way from the policy `OrderedReady` to `Parallel`. The policy cannot be changed, so the StatefulSet is made anew
 /// around its pods.

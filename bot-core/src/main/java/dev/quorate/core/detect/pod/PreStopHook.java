@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.settings.ExecStartArguments;
 import java.util.List;
 import java.util.Optional;

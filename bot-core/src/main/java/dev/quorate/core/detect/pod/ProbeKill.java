@@ -1,16 +1,16 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodTemplate.KubeletProbe;
-import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodTemplate.KubeletProbe;
 import dev.quorate.core.detect.facts.OldHistory;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.PodWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.detect.facts.StartFailures;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

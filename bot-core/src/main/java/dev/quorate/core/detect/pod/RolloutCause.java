@@ -1,18 +1,18 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

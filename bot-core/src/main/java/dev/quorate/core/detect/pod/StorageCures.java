@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodStorage;
-import dev.quorate.core.cluster.PodWork;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodStorage;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.PodWork;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.DiskSpace;

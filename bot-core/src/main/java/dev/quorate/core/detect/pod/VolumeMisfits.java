@@ -1,7 +1,7 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodRepairFacts;
-import dev.quorate.core.cluster.PodStorage;
-import dev.quorate.core.cluster.PodTemplate;
-import dev.quorate.core.cluster.PodWork;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.pods.PodFacts;
+import dev.quorate.core.cluster.pods.PodRepairFacts;
+import dev.quorate.core.cluster.pods.PodStorage;
+import dev.quorate.core.cluster.pods.PodTemplate;
+import dev.quorate.core.remedy.PodWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.reboot;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.PodStorage;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.pods.PodStorage;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PodRiskDetector;

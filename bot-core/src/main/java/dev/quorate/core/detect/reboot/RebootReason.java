@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.reboot;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Quorum;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.remedy.OpenRun;
 import java.util.List;
 import java.util.Optional;
 

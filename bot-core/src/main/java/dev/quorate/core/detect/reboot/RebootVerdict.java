@@ -1,6 +1,6 @@
 package dev.quorate.core.detect.reboot;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

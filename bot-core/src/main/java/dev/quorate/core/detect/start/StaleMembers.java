@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.start;
 
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.members.Member;
 import java.util.List;
 
 /// The entries of one database that contradict the cluster's member list. etcd 3.6 would trust them.

@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.start;
 
+import dev.quorate.core.assessment.safety.StartRequest;
+import dev.quorate.core.assessment.safety.StartSafety;
+import dev.quorate.core.assessment.safety.StartVerdict;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostSupervisor;
-import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.StartRequest;
-import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.cluster.StatefulSetPod;
-import dev.quorate.core.cluster.Supervisor;
+import dev.quorate.core.cluster.hosts.HostSupervisor;
+import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
+import dev.quorate.core.cluster.hosts.StatefulSetPod;
+import dev.quorate.core.cluster.hosts.Supervisor;
+import dev.quorate.core.cluster.pods.PodFacts;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.pod.EmptyStartCause;
+import dev.quorate.core.remedy.Remedy;
 import java.util.Optional;
 
 /// The one answer to "may etcd start on this host now?". The runner asks right before every action whose effects can

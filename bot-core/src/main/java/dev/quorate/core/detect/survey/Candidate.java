@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.health.Copy;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
 import java.util.List;
 import java.util.Optional;
 

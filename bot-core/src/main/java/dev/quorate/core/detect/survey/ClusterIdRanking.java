@@ -1,10 +1,10 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
+import dev.quorate.core.assessment.health.Copy;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.survey.Candidate.Condition;
 import java.util.List;
 import java.util.Optional;

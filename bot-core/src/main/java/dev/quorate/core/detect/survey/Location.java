@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.RestoreReach;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.cluster.data.AsideCopy;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterId;
 import java.util.Optional;
 
 /// Where a copy of the data is.

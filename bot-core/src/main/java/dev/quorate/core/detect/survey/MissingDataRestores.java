@@ -1,9 +1,9 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.RestoreChoice;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.assessment.backups.KeyLoss;
+import dev.quorate.core.assessment.backups.RestoreChoice;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.detect.survey.Candidate.History;
 import java.util.Optional;
 

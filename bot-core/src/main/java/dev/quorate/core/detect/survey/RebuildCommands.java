@@ -1,17 +1,17 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.AsideCopy;
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.TrustedMemberList;
+import dev.quorate.core.cluster.data.AsideCopy;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.pod.AbsentPodCures;
 import dev.quorate.core.detect.pod.ObservedPod;
-import dev.quorate.core.finding.Cure;
+import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.stream.Stream;
 

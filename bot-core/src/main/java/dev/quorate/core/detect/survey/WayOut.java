@@ -1,8 +1,8 @@
 package dev.quorate.core.detect.survey;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.RestoreReach;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.assessment.backups.RestoreReach;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.util.List;
 import java.util.Optional;
 

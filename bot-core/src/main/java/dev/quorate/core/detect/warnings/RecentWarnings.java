@@ -1,11 +1,10 @@
 package dev.quorate.core.detect.warnings;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.ParsedLine;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.logs.ParsedLine;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
@@ -17,6 +16,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.text.Amounts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

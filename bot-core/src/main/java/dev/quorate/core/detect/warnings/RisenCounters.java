@@ -1,13 +1,13 @@
 package dev.quorate.core.detect.warnings;
 
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Past;
-import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.logs.WarningLog;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

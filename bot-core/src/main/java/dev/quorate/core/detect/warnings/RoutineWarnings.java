@@ -1,11 +1,11 @@
 package dev.quorate.core.detect.warnings;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.FatalLine;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.logs.FatalLine;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogPattern;
+import dev.quorate.core.cluster.logs.WarningLog;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.load.SlowDiskDetector;

@@ -1,6 +1,6 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.members.Address;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.UnitUrls;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.UnitUrls;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.fingerprint.FingerprintReader;
 import dev.quorate.core.port.Inventory;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.fingerprint.Fingerprint;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.port.DnsResolver;
 import dev.quorate.core.port.HostReader;

@@ -1,7 +1,7 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.port.Inventory;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostView;
 
 /// Identifies a running machine. No part does it alone: cloned VMs share a machine id, and may share host keys and a
 /// name; containers share the boot id of their host.

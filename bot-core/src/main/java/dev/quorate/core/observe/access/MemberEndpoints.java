@@ -1,10 +1,10 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.observe.access.KnownMembers.Standing;
 import dev.quorate.core.port.Inventory;
 import java.util.List;

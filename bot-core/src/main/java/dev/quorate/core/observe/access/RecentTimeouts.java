@@ -1,8 +1,8 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;

@@ -1,9 +1,9 @@
 package dev.quorate.core.observe.access;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;

@@ -1,6 +1,6 @@
 package dev.quorate.core.port.store;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;

@@ -1,6 +1,6 @@
 package dev.quorate.core.port.store;
 
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.core.port.store;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.data.Sighting;
+import dev.quorate.core.cluster.members.ClusterName;
 import java.util.Optional;
 
 /// Remembers across restarts how far each cluster's data went when this bot last saw it. It is a best-effort aid next

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch.alert;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.observe.access.ClusterReader;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package dev.quorate.core.watch.alert;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.quorate.core.watch.alert;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
 import java.util.Collection;

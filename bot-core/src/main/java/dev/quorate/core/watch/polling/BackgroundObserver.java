@@ -1,18 +1,18 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.remedy.OpenRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /// The last readings of one cluster's disks. They are stored, or each restart of the bot would end a forecast.
 
 public final class DiskHistory {

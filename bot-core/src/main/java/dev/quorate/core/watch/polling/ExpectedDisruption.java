@@ -1,8 +1,8 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.assessment.safety.Change;
+import dev.quorate.core.cluster.hosts.HostFocus;
+import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Risk;

@@ -1,10 +1,10 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyFall;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.Past;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;

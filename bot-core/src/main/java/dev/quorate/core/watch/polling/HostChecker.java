@@ -1,7 +1,7 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;

@@ -1,11 +1,11 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredMembers;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.data.StoredMembers;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.HostNames;
 import dev.quorate.core.observe.access.RecentTimeouts;

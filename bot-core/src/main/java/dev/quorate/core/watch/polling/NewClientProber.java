@@ -1,11 +1,11 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.certificates.Contact;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import java.time.Duration;
 import java.time.Instant;

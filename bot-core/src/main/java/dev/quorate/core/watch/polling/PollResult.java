@@ -1,12 +1,12 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.keys.KeyFall;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;

@@ -1,9 +1,9 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.assessment.health.ClusterHealth;
+import dev.quorate.core.assessment.health.Copies;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.data.Sighting;
 import dev.quorate.core.history.HistoryMark;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.quorate.core.watch.polling;
 
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
+import dev.quorate.core.remedy.OpenRun;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;

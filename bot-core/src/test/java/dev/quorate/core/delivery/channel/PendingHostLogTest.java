@@ -2,7 +2,7 @@ package dev.quorate.core.delivery.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.detect.LogCorpus;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.layout.Line;

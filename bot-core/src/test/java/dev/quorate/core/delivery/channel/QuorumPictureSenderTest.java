@@ -3,14 +3,14 @@ package dev.quorate.core.delivery.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.Story;
 import dev.quorate.core.delivery.VirtualDispatcher;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;

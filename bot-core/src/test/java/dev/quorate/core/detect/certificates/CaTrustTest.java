@@ -2,16 +2,16 @@ package dev.quorate.core.detect.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.hosts.HostTimes;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Clue;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.remedy.Cure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.quorate.core.detect.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;

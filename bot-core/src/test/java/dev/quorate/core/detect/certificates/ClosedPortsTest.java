@@ -2,9 +2,9 @@ package dev.quorate.core.detect.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClientAccess;
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.assessment.members.ClientAccess;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Finding;

@@ -3,11 +3,11 @@ package dev.quorate.core.detect.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.DataPart;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.DataPart;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Finding;

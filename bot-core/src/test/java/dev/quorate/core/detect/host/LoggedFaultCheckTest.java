@@ -2,12 +2,12 @@ package dev.quorate.core.detect.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostLookups;
-import dev.quorate.core.cluster.HostLookups.Access;
-import dev.quorate.core.cluster.HostLookups.PathAccess;
-import dev.quorate.core.cluster.HostLookups.Use;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.hosts.HostLookups;
+import dev.quorate.core.cluster.hosts.HostLookups.Access;
+import dev.quorate.core.cluster.hosts.HostLookups.PathAccess;
+import dev.quorate.core.cluster.hosts.HostLookups.Use;
 import dev.quorate.core.detect.BrokenHost;
 import dev.quorate.core.detect.Findings;
 import java.time.Instant;

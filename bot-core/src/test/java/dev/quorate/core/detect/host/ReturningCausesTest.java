@@ -2,17 +2,17 @@ package dev.quorate.core.detect.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostTimes;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogLine.Source;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.MountAtBoot;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.hosts.BootFacts;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostTimes;
+import dev.quorate.core.cluster.hosts.MountAtBoot;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.LogLine.Source;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.BrokenHost;
 import dev.quorate.core.detect.Findings;

@@ -2,15 +2,15 @@ package dev.quorate.core.detect.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.certificates.Contact;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.detect.facts.ObservedMember;

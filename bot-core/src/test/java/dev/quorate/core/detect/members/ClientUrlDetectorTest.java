@@ -2,13 +2,13 @@ package dev.quorate.core.detect.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostLookups;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostLookups;
+import dev.quorate.core.cluster.members.Evidence;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;

@@ -2,13 +2,13 @@ package dev.quorate.core.detect.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.data.DataHash;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.members.Member;
+import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.detect.Availability;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;

@@ -2,10 +2,10 @@ package dev.quorate.core.detect.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.members.Alarm;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;

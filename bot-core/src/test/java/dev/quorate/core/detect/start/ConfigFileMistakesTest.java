@@ -2,17 +2,17 @@ package dev.quorate.core.detect.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.BrokenHost;
 import dev.quorate.core.detect.Ward;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import java.util.Map;

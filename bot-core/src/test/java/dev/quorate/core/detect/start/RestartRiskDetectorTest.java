@@ -2,14 +2,14 @@ package dev.quorate.core.detect.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.hosts.HostExam;
+import dev.quorate.core.cluster.hosts.HostExam.Role;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.plan.StartNeeds;

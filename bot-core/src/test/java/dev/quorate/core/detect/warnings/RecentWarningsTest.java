@@ -3,11 +3,11 @@ package dev.quorate.core.detect.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.WarningLog;
+import dev.quorate.core.cluster.logs.LogLine;
+import dev.quorate.core.cluster.logs.WarningLog;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.LogCorpus;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.finding.Clue;

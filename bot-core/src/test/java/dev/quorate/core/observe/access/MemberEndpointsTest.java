@@ -2,19 +2,19 @@ package dev.quorate.core.observe.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.remedy.OpenRun;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

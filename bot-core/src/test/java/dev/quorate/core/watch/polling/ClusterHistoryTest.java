@@ -2,14 +2,14 @@ package dev.quorate.core.watch.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

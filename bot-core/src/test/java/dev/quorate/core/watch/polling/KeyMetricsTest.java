@@ -2,18 +2,18 @@ package dev.quorate.core.watch.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.assessment.backups.KeyLoss;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.KeyCount;
-import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.KeyHistory;
-import dev.quorate.core.cluster.KeyLoss;
-import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.endpoints.Vitals;
+import dev.quorate.core.cluster.keys.Contents;
+import dev.quorate.core.cluster.keys.KeyCount;
+import dev.quorate.core.cluster.keys.KeyFall;
+import dev.quorate.core.cluster.keys.KeyHistory;
+import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.cluster.metrics.Metric;
+import dev.quorate.core.cluster.metrics.Metrics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,16 +2,16 @@ package dev.quorate.core.watch.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.cluster.snapshots.SnapshotScheduleState;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.rehearsal.MemoryAuditRecord;
-import dev.quorate.core.rehearsal.MemoryPeople;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.port.memory.MemoryAuditRecord;
+import dev.quorate.core.port.memory.MemoryPeople;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.chat.console.client;
 
 import dev.quorate.core.layout.CardSymbols;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

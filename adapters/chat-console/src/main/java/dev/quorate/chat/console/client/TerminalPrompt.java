@@ -1,6 +1,6 @@
 package dev.quorate.chat.console.client;
 
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.quorate.chat.console.client;
 
 import dev.quorate.chat.console.ConsoleProtocol;
-import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.layout.CardSymbols;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.quorate.chat.console.client;
 
 import dev.quorate.chat.console.ConsoleFixture;
 import dev.quorate.contract.ChatContract;
-import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.chat.ChatPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

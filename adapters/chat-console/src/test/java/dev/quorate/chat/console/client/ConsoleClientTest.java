@@ -10,7 +10,7 @@ import dev.quorate.chat.console.SocketPeer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.MemberNames;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;

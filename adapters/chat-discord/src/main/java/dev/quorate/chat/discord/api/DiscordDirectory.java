@@ -7,7 +7,7 @@ import dev.quorate.core.delivery.chat.ChatLookup;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.util.Optional;

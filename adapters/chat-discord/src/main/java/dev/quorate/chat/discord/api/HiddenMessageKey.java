@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.api;
 
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.text.Sha256;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.cards;
 import dev.quorate.core.delivery.chat.CopyableLinks;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Line.Span;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

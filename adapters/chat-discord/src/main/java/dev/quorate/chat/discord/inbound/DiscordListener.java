@@ -7,7 +7,7 @@ import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.chat.MessageHandler;
 import java.util.List;
 import java.util.Set;
 

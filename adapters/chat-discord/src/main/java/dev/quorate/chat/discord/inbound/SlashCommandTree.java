@@ -2,8 +2,8 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.FormField;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.quorate.chat.discord.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,9 +3,7 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
-import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.delivery.chat.ChatRenderer;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
@@ -13,6 +11,8 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.Reports;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.layout.Scenes;
@@ -15,6 +14,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.Slice;
+import dev.quorate.core.text.Sha256;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

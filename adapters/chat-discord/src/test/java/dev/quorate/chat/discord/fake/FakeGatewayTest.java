@@ -2,8 +2,8 @@ package dev.quorate.chat.discord.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.core.testing.WallClock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.api.SessionStartLimit;
-import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.util.Objects;

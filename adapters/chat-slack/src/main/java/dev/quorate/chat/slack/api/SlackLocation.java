@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.api;
 
-import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.IncomingMessage;
+import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 import java.util.regex.Pattern;

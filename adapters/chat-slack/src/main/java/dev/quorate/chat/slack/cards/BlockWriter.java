@@ -13,7 +13,7 @@ import com.slack.api.model.block.element.RichTextSectionElement.TextStyle;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;

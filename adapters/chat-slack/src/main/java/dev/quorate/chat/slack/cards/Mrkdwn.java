@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.cards;
 
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.stream.Collectors;
 
 /// Text for the `text` of a message, which Slack reads as mrkdwn.

@@ -11,7 +11,7 @@ import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardButtons.CardButton;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 
 /// A card's choices as buttons. Irreversible choices ask for confirmation: an approval that opens no form, and

@@ -13,7 +13,7 @@ import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

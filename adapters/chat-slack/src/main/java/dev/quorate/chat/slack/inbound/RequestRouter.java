@@ -13,7 +13,7 @@ import com.slack.api.bolt.request.builtin.ViewSubmissionRequest;
 import com.slack.api.bolt.response.Response;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.cards.SlackModals;
-import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.chat.MessageHandler;
 import java.util.Objects;
 import java.util.function.Predicate;
 

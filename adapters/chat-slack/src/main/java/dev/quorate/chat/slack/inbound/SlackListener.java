@@ -5,7 +5,7 @@ import com.slack.api.Slack;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.chat.MessageHandler;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -5,7 +5,7 @@ import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Phrase;
-import dev.quorate.core.port.People;
+import dev.quorate.core.port.chat.People;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.quorate.chat.slack.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.DirectNetwork;
+import dev.quorate.core.testing.SettableClock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import dev.quorate.contract.Reports;
-import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.HostOutputLayout;
@@ -16,6 +15,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.text.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

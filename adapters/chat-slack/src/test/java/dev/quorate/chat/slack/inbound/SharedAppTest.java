@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.DirectNetwork;
+import dev.quorate.core.testing.SettableClock;
 import dev.quorate.core.testing.WallClock;
 import java.time.Duration;
 import java.util.Optional;

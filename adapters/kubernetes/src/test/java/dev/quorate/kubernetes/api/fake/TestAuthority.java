@@ -1,6 +1,6 @@
 package dev.quorate.kubernetes.api.fake;
 
-import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,53 @@
+package dev.quorate.core.cluster.members;
+
+import java.util.regex.Pattern;
+
+/// The IP address or DNS name of a host. It contains only `[A-Za-z0-9._:-]` and never starts with `-`, so in an
+/// argument list it cannot become an option or a second argument.
+public record Address(String value) implements Comparable<Address> {
+    private static final int MAX_LENGTH = 253;
+    private static final Pattern LOCAL = Pattern.compile("(?i)localhost\\.?|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
+
+    public Address {
+        if (!isValid(value)) {
+            throw new IllegalArgumentException("not an address: " + value);
+        }
+    }
+
+    public static boolean isValid(String text) {
+        if (text.isEmpty() || text.length() > MAX_LENGTH || text.charAt(0) == '-') {
+            return false;
+        }
+        for (var at = 0; at < text.length(); at++) {
+            if (!isAllowedCharacter(text.charAt(at))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Allows only ASCII, whose last letter is z.
+    private static boolean isAllowedCharacter(int c) {
+        return c <= 'z' && (Character.isLetterOrDigit(c) || "._:-".indexOf(c) >= 0);
+    }
+
+    /// Whether it is an IP address, and no name.
+    public boolean isIpAddress() {
+        return value.matches("[0-9.]+|.*:.*");
+    }
+
+    /// Whether it means "this machine", as `localhost` does, and so names no particular host.
+    public boolean isLocal() {
+        return LOCAL.matcher(value).matches();
+    }
+
+    @Override
+    public int compareTo(Address other) {
+        return value.compareTo(other.value);
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

@@ -1,0 +1,5 @@
+/// The members of a cluster, with their addresses and ids.
+@NullMarked
+package dev.quorate.core.cluster.members;
+
+import org.jspecify.annotations.NullMarked;
