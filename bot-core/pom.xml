@@ -10,25 +10,26 @@
   </parent>
 
   <artifactId>bot-core</artifactId>
+  <packaging>pom</packaging>
   <name>Quorate: bot-core</name>
   <description>The rules and the engine that carries them out.</description>
 
+  <modules>
+    <module>model</module>
+    <module>gate</module>
+    <module>diagnosis</module>
+    <module>chat</module>
+    <module>observation</module>
+    <module>engine</module>
+  </modules>
+
   <properties>
-    <!-- This module is built first and alone, so its tests can use two JVMs. -->
+    <!-- These modules are built first and mostly one at a time, so their tests can use two JVMs. -->
     <test.forks>2</test.forks>
     <test.compilers>${test.simulationCompilers}</test.compilers>
-    <recordbuilder.proc>full</recordbuilder.proc>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -36,10 +37,6 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.soabase.record-builder</groupId>
-      <artifactId>record-builder-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -59,29 +56,17 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- Fixtures for the tests of other modules: waits, sample clusters, forwarding ports and the sender in virtual time. Contains no tests. -->
+          <!-- Fixtures for the tests of other modules: waits and sample clusters. Contains no tests. -->
           <execution>
             <id>scenes</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>junit-platform.properties</include>
-                <include>META-INF/services/*</include>
-                <include>dev/quorate/core/testing/*.class</include>
-                <include>dev/quorate/core/cluster/Scene*.class</include>
-                <include>dev/quorate/core/detect/Ward*.class</include>
-                <include>dev/quorate/core/detect/metrics/*</include>
-                <include>dev/quorate/core/layout/Scenes*.class</include>
-                <include>dev/quorate/core/delivery/**/*.class</include>
-                <include>dev/quorate/core/port/Forwarding*.class</include>
-                <include>dev/quorate/core/layout/Hostile*.class</include>
-                <include>dev/quorate/core/layout/KeptCards*.class</include>
-                <include>dev/quorate/core/rehearsal/*.class</include>
-              </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>
+                <exclude>**/*Test$*.class</exclude>
+                <exclude>**/package-info.class</exclude>
               </excludes>
               <!-- Other modules depend on this jar, so it is built even when tests are skipped. It is then empty. -->
               <skip>false</skip>

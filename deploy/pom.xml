@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
@@ -92,7 +92,19 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>core-chat</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>core-observation</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

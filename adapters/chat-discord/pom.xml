@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-chat</artifactId>
     </dependency>
     <dependency>
       <groupId>net.dv8tion</groupId>
@@ -44,7 +44,13 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>core-chat</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

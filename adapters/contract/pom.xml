@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-observation</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -38,7 +38,12 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-model</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>core-observation</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>

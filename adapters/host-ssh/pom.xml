@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-observation</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-chat</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-model</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

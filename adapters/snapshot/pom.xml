@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-observation</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -53,7 +53,13 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>bot-core</artifactId>
+      <artifactId>core-model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>core-chat</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

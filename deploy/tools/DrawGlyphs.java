@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 /// Draws the letters that `core.picture` uses, so that the bot needs no font. With Debian's `fonts-inter` installed:
 ///
 ///     java deploy/tools/DrawGlyphs.java /usr/share/fonts/opentype/inter \
-///         bot-core/src/main/resources/dev/quorate/core/picture
+///         bot-core/chat/src/main/resources/dev/quorate/core/picture
 ///
 /// A file is gzipped bytes: the height of a line, then for each character from space to tilde its advance, where it
 /// begins (signed), its width, and how much it covers of each pixel, row by row.

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Prints the table of etcd's settings, from the tags of a clone of etcd's repository:
 ///
-///     java deploy/tools/RecordSettings.java CLONE >bot-core/src/main/resources/dev/quorate/core/settings/table.txt
+///     java deploy/tools/RecordSettings.java CLONE >bot-core/model/src/main/resources/dev/quorate/core/settings/table.txt
 ///
 /// It reads the source, because `etcd --help` omits some flags and all keys, and because patch releases add both.
 /// `SettingTableTest` compares the result with the real programs.

@@ -79,7 +79,7 @@ source "$root/deploy/tools/deadline.bash"
 is_built() {
   local jar
   jar=$(echo "$root"/deploy/target/lib/deploy-*.jar)
-  [[ -f $jar ]] && [[ -z $(find "$root"/pom.xml "$root"/*/pom.xml "$root"/adapters/*/pom.xml "$root"/*/src/main "$root"/adapters/*/src/main -newer "$jar" -print -quit) ]]
+  [[ -f $jar ]] && [[ -z $(find "$root"/pom.xml "$root"/{.,bot-core,adapters}/*/pom.xml "$root"/{.,bot-core,adapters}/*/src/main -newer "$jar" -print -quit) ]]
 }
 
 # Builds without the tests.

@@ -58,7 +58,7 @@ lay_licenses() {
   cp "$parts/notices.txt" "$doc/THIRD-PARTY-NOTICES"
   "$jdk/bin/java" "$parts/Notices.java" "$tree"/lib/quorate/jars/*.jar >>"$doc/THIRD-PARTY-NOTICES"
   cp "$parts"/licenses/* "$doc/"
-  cp "$root/bot-core/src/main/resources/dev/quorate/core/picture/glyphs-license.txt" "$doc/license-of-inter"
+  cp "$root/bot-core/chat/src/main/resources/dev/quorate/core/picture/glyphs-license.txt" "$doc/license-of-inter"
   # The runtime's own licenses do not cover the authorities that make_runtime has put into its trust store.
   [[ ! -d $authorities ]] || cp /usr/share/doc/ca-certificates/copyright "$doc/license-of-ca-certificates"
   ln -s ../../../lib/quorate/runtime/legal "$doc/licenses-of-java"

@@ -3,9 +3,10 @@
 
 # The chat listens on this machine's loopback, and only the proxy knows its name.
 start_company() {
-  local sources=$root/deploy/src/test/java:$root/adapters/contract/src/test/java:$root/bot-core/src/test/java libraries="$root/deploy/target/lib/*"
+  local sources libraries="$root/deploy/target/lib/*"
+  printf -v sources %s: "$root"/{deploy,adapters/contract,bot-core/*}/src/test/java
   mkdir -p "$work/company"
-  "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -d "$work/company" -cp "$libraries" -sourcepath "$sources" \
+  "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -d "$work/company" -cp "$libraries" -sourcepath "${sources%:}" \
     "$root/deploy/src/test/java/dev/quorate/deploy/company/CompanyChat.java"
   coproc CHAT { exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Xmx64m -cp "$work/company:$libraries" dev.quorate.deploy.company.CompanyChat "$work/company"; }
   servers=("$CHAT_PID")

@@ -20,14 +20,14 @@ stamped_build() { # ARGUMENTS of Maven
 }
 
 build_changes() {
-  [[ -e $built && -z $(find pom.xml ./*/pom.xml adapters/*/pom.xml ./*/src adapters/*/src -newer "$built" -print -quit) ]] && is_built && return
+  [[ -e $built && -z $(find pom.xml {.,bot-core,adapters}/*/pom.xml {.,bot-core,adapters}/*/src -newer "$built" -print -quit) ]] && is_built && return
   remove_stale_classes && stamped_build "${only_changes[@]}" package
 }
 
 # Removes the class files of changed and deleted sources, and of all classes that refer to them.
 remove_stale_classes() {
   local folders folder sources class
-  mapfile -t folders < <(find ./*/target adapters/*/target -maxdepth 1 \( -name classes -o -name test-classes \) 2>/dev/null)
+  mapfile -t folders < <(find {.,bot-core,adapters}/*/target -maxdepth 1 \( -name classes -o -name test-classes \) 2>/dev/null)
   for folder in "${folders[@]}"; do
     sources=${folder%/target/*}/src/main/java
     [[ $folder == */classes ]] || sources=${folder%/target/*}/src/test/java
@@ -57,7 +57,7 @@ remove_stale_builders() {
 
 sources_of() { # [PACKAGE.]CLASS[#METHOD]
   local class=${1%%#*}
-  find {bot-core,runbooks,adapters/*,deploy}/src/test/java -path "*/${class//.//}.java" 2>/dev/null || true
+  find {bot-core/*,runbooks,adapters/*,deploy}/src/test/java -path "*/${class//.//}.java" 2>/dev/null || true
 }
 
 modules_of() { printf '%s\n' "${@%%/src/*}" | sort -u | paste -sd,; } # FILE...

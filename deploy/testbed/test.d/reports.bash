@@ -31,7 +31,7 @@ count_tests() { # LOG
 show_output_of_failures() { # LOG
   local class file
   for class in $(sed -n 's/^\[ERROR\] Tests run: .* in //p' "$1"); do
-    for file in {.,adapters}/*/target/surefire-reports/"$class"-output.txt; do
+    for file in {.,bot-core,adapters}/*/target/surefire-reports/"$class"-output.txt; do
       [[ ! -s $file || ! $file -nt $logs/began ]] || { say $'\n'"The end of $file:" && tail -n 30 "$file"; }
     done
   done

@@ -19,7 +19,7 @@ final class CompiledClasses {
     private CompiledClasses() {}
 
     static JavaClasses core() {
-        return classesOf(Tree.root().resolve("bot-core"));
+        return classesOf(Tree.coreModules());
     }
 
     static JavaClasses runbooks() {

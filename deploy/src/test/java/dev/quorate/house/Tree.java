@@ -27,7 +27,8 @@ final class Tree {
     /// Returns the modules with code. Any folder in `adapters` with a POM is an adapter, so a new one is found too.
     static List<Path> modules() {
         List<Path> modules = new ArrayList<>(adapters());
-        for (String name : List.of("bot-core", "runbooks", "deploy")) {
+        modules.addAll(coreModules());
+        for (String name : List.of("runbooks", "deploy")) {
             modules.add(root().resolve(name));
         }
         return modules;
@@ -41,7 +42,15 @@ final class Tree {
     }
 
     static List<Path> adapters() {
-        try (Stream<Path> folders = Files.list(root().resolve("adapters"))) {
+        return modulesIn("adapters");
+    }
+
+    static List<Path> coreModules() {
+        return modulesIn("bot-core");
+    }
+
+    private static List<Path> modulesIn(String parent) {
+        try (Stream<Path> folders = Files.list(root().resolve(parent))) {
             return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
                     .sorted()
                     .toList();

@@ -64,7 +64,7 @@ final class WorkflowsTest {
     void a_tag_must_fit_the_pom_and_the_changelog(
             String tag, String version, String section, int code, String message, @TempDir Path checkout)
             throws IOException, InterruptedException {
-        var deadlines = "bot-core/src/test/java/dev/quorate/core/testing/Await.java";
+        var deadlines = "bot-core/model/src/test/java/dev/quorate/core/testing/Await.java";
         var copy = new ProcessBuilder(
                         "cp", "-r", "--parents", "deploy/packaging", "deploy/tools", deadlines, checkout.toString())
                 .directory(Tree.root().toFile());

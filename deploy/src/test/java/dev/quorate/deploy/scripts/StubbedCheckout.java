@@ -22,7 +22,7 @@ record StubbedCheckout(Path root) {
                 "test",
                 "testbed/story.bash",
                 "testbed/test.d/suites.txt",
-                "../bot-core/src/test/java/dev/quorate/core/testing/Await.java");
+                "../bot-core/model/src/test/java/dev/quorate/core/testing/Await.java");
         for (var name : List.of("prepare", "java", "download", "deadline")) {
             checkout.copy("tools/" + name + ".bash");
         }

@@ -135,8 +135,8 @@ final class TestCommandTest {
 
     @Test
     void several_classes_share_one_start_of_maven_and_each_must_run() throws IOException, InterruptedException {
-        checkout.write("bot-core/src/test/java/OtherTest.java", "");
-        checkout.write("bot-core/src/test/java/SilentTest.java", "");
+        checkout.write("bot-core/gate/src/test/java/OtherTest.java", "");
+        checkout.write("bot-core/gate/src/test/java/SilentTest.java", "");
         checkout.program(
                 "bin/mvn",
                 "printf '[INFO] Tests run: 1, Time elapsed: 1 s -- in a.%s\\n' SeedsTest OtherTest\n"
@@ -144,7 +144,7 @@ final class TestCommandTest {
 
         assertThat(passes("SeedsTest#one", "OtherTest"))
                 .containsOnlyOnce("mvn ")
-                .contains("-pl bot-core,runbooks -am -Dtest=SeedsTest#one,OtherTest ");
+                .contains("-pl bot-core/gate,runbooks -am -Dtest=SeedsTest#one,OtherTest ");
         assertThat(passes("SeedsTest,SmokeTest"))
                 .containsPattern("-Plab .*-Dtest=SmokeTest\n")
                 .contains("-Dtest=SeedsTest ");

@@ -104,7 +104,7 @@ final class SnapshotDirectoryTest {
 
     @Test
     void the_noted_revision_includes_the_writes_that_came_just_before_the_stream() throws Exception {
-        var database = Path.of("../../bot-core/src/test/resources/etcd/history-on-3.6.17.db");
+        var database = Path.of("../../bot-core/observation/src/test/resources/etcd/history-on-3.6.17.db");
         var content = Arrays.copyOf(Files.readAllBytes(database), (int) Files.size(database) / 512 * 512);
         var revision = DatabaseEditor.readEnding(database).revision();
         var origin =

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The page of symptoms has one row for each code, with a symptom, a cause and a cure.
 class SymptomsPageTest {
-    private static final Path PAGE = Path.of("../docs/reference/symptoms.md");
+    private static final Path PAGE = Path.of("../../docs/reference/symptoms.md");
     private static final Pattern ROW = Pattern.compile("(  )?- \\*\\*`([^`]*)`\\*\\*:? ?(.*)");
     private static final Pattern SENTENCES = Pattern.compile("[^\\s*].*?\\. [^\\s*].*\\. \\*[^\\s*].*\\*");
 

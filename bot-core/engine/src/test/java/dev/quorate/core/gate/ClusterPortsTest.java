@@ -159,7 +159,7 @@ final class ClusterPortsTest {
 
     @Test
     void the_manual_names_every_safeguard() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/operating/security.md")))
+        assertThat(Files.readString(Path.of("../../docs/operating/security.md")))
                 .contains(Stream.of(Safeguard.values())
                         .map(one -> "`" + one + "`")
                         .toList());

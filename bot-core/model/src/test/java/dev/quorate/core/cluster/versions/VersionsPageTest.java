@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that docs/reference/versions.md has the program's tables. `-Dgolden.write=true` writes them there.
 public final class VersionsPageTest {
-    private static final Path PAGE = Path.of("../docs/reference/versions.md");
+    private static final Path PAGE = Path.of("../../docs/reference/versions.md");
     private static final String END = "<!-- end -->";
 
     @Test
