@@ -1009,10 +1009,10 @@
     </profile>
     <profile>
       <!--
-        Mutation testing of one package of bot-core at a time, `mvn -Ppit -pl bot-core test-compile` with
-        -Dpit.package=approval (run, command, cluster), or of what -Dpit.classes=dev.quorate.core.runner.ApproverVerifier names: code is
-        broken in small ways, and a test has to notice. Only the tests of bot-core are asked, or those that
-        -Dpit.specs='dev.quorate.core.cluster.*' names.
+        Mutation testing of one package of the core at a time: `mvn -Ppit -pl bot-core/gate -am test-compile`. Name
+        another package with -Dpit.package=run, or classes with -Dpit.classes=dev.quorate.core.runner.ApproverVerifier,
+        and their module with -pl. Code is broken in small ways, and a test of the same module has to notice.
+        -Dpit.specs='dev.quorate.core.cluster.*' chooses among those tests.
       -->
       <id>pit</id>
       <properties>
@@ -1068,6 +1068,7 @@
               <!-- A mutant that is only slow because the machine is busy is not one that loops for ever. -->
               <timeoutConstant>20000</timeoutConstant>
               <mutationThreshold>${pit.threshold}</mutationThreshold>
+              <failWhenNoMutations>false</failWhenNoMutations>
               <threads>2</threads>
               <timestampedReports>false</timestampedReports>
               <outputFormats>

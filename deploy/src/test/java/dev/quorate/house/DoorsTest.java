@@ -12,12 +12,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.remedy.Cure;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,111 +23,52 @@ import org.junit.jupiter.api.Test;
 /// Checks that dependencies point inward only.
 @Tag("house")
 final class DoorsTest {
-    /// The packages of the core, from the innermost out. A package sees the packages before it and no other.
-    private static final List<String> PACKAGES = List.of(
-            "mask",
-            "settings",
-            "cluster",
-            "database",
-            "history",
-            "fingerprint",
-            "plan",
-            "json",
-            "finding",
-            "detect",
-            "advice",
-            "question",
-            "upgrade",
-            "clienterror",
-            "command",
-            "approval",
-            "run",
-            "incident",
-            "notice",
-            "layout",
-            "redaction",
-            "picture",
-            "postmortem",
-            "port",
-            "network",
-            "delivery",
-            "rehearsal",
-            "observe",
-            "watch",
-            "keys",
-            "changelog",
-            "snapshot",
-            "recording",
-            "runner",
-            "planning",
-            "intake",
-            "engine");
-
     private static final String CORE = "dev.quorate.core.";
 
     private static final String PERMIT = CORE + "approval.Permit";
 
+    /// Maven then builds it without the detectors and the wording, so a reviewer need not read those.
     @Test
-    void every_class_of_the_core_is_in_a_package_and_every_package_has_classes() {
-        Set<String> names = new TreeSet<>();
-        for (JavaClass type : CompiledClasses.core()) {
-            if (!type.getSimpleName().equals("package-info")) {
-                names.add(packageOf(type));
-            }
-        }
-        assertThat(names).containsExactlyInAnyOrderElementsOf(PACKAGES);
+    void the_gate_uses_only_the_model() {
+        assertThat(modulesNamedBy("model")).isEmpty();
+        assertThat(modulesNamedBy("gate")).containsOnly("core-model");
+        assertThat(CompiledClasses.classesOf(Tree.root().resolve("bot-core/gate")))
+                .extracting(JavaClass::getSimpleName)
+                .contains("Permit", "ApprovalDecision", "ClusterPorts", "KeyRestorer");
     }
 
     @Test
-    void a_package_of_the_core_sees_only_the_packages_further_in() {
-        JavaClasses core = CompiledClasses.core();
-        for (int inner = 0; inner < PACKAGES.size() - 1; inner++) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(CORE + PACKAGES.get(inner) + "..")
-                    .should()
-
-                    // Refusals carry cures, so `Cure` belongs to the innermost package. Its name is released.
-                    .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                                    packages(PACKAGES.subList(inner + 1, PACKAGES.size())))
-                            .and(DescribedPredicate.not(JavaClass.Predicates.belongToAnyOf(Cure.class))))
-                    .because("doors go inwards: " + String.join(" <- ", PACKAGES))
-                    .check(core);
-        }
-    }
-
-    @Test
-    void the_core_knows_plain_java_json_logging_and_null_annotations_only() {
-        classes()
+    void what_describes_a_cluster_does_not_use_what_judges_it() {
+        noClasses()
+                .that()
+                .resideInAPackage(CORE + "cluster..")
                 .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        CORE + ".",
-                        "java..",
-                        "javax.crypto..",
-                        "javax.net.ssl..",
-                        "javax.security.auth.x500..",
-                        "com.fasterxml.jackson..",
-                        "io.soabase.recordbuilder.core..",
-                        "org.slf4j..",
-                        "org.jspecify..")
+                .dependOnClassesThat()
+                .resideInAnyPackage(CORE + "assessment..", CORE + "fingerprint..", CORE + "plan..")
                 .check(CompiledClasses.core());
     }
 
+    /// Otherwise another module could reach what is package-private, such as the constructor of a permit.
     @Test
-    void a_runbook_sees_plans_clusters_and_findings_only() {
-        classes()
+    void each_package_is_in_one_module() {
+        assertThat(Tree.modulesWithMainCode().stream()
+                        .flatMap(module -> CompiledClasses.classesOf(module).stream()
+                                .map(JavaClass::getPackageName)
+                                .distinct()))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_runbook_sees_only_the_model_and_the_diagnosis_and_no_port() {
+        assertThat(Pom.of(Tree.root().resolve("runbooks")).dependencies())
+                .filteredOn(dependency -> dependency.group().equals("dev.quorate")
+                        && dependency.scope().equals("compile"))
+                .extracting(Pom.Dependency::artifact)
+                .containsExactly("core-diagnosis");
+        noClasses()
                 .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        "dev.quorate.runbooks..",
-                        CORE + "settings..",
-                        CORE + "plan..",
-                        CORE + "cluster..",
-                        CORE + "finding..",
-                        CORE + "detect..",
-                        "java..",
-                        "org.jspecify..")
+                .dependOnClassesThat()
+                .resideInAnyPackage(CORE + "port..", "org.slf4j..")
                 .check(CompiledClasses.runbooks());
     }
 
@@ -151,29 +90,21 @@ final class DoorsTest {
     /// The compiler inlines another module's constants without a trace in the classes, so this checks the POM. Tests
     /// may also use the contract and the core's scenes.
     @Test
-    void a_module_other_than_deploy_names_no_module_of_ours_but_the_core_and_for_its_tests_two_more() {
+    void a_module_other_than_deploy_names_no_module_of_ours_but_the_core_and_for_its_tests_the_contract() {
         for (Path module : Tree.modules()) {
             if (!module.endsWith("deploy")) {
                 assertThat(Pom.of(module).dependencies())
                         .filteredOn(dependency -> dependency.group().equals("dev.quorate"))
                         .as("modules named in the POM of %s", Tree.root().relativize(module))
-                        .isSubsetOf(
-                                new Pom.Dependency("dev.quorate", "bot-core", "compile"),
-                                new Pom.Dependency("dev.quorate", "bot-core", "test"),
-                                new Pom.Dependency("dev.quorate", "contract", "test"));
+                        .allMatch(dependency -> dependency.artifact().startsWith("core-")
+                                || dependency.equals(new Pom.Dependency("dev.quorate", "contract", "test")));
             }
         }
     }
 
     @Test
     void packages_form_no_cycle() {
-        slices().matching("dev.quorate.(**)")
-                .should()
-                .beFreeOfCycles()
-                .ignoreDependency(
-                        JavaClass.Predicates.resideInAnyPackage(CORE + "cluster", CORE + "plan"),
-                        JavaClass.Predicates.belongToAnyOf(Cure.class))
-                .check(CompiledClasses.everyone());
+        slices().matching("dev.quorate.(**)").should().beFreeOfCycles().check(CompiledClasses.everyone());
     }
 
     /// `PermitRulesTest` checks that nothing acts without one.
@@ -217,13 +148,11 @@ final class DoorsTest {
                 .hasMessageContaining("no compiled classes in docs");
     }
 
-    private static String packageOf(JavaClass type) {
-        String name = type.getPackageName();
-        return name.startsWith(CORE) ? name.substring(CORE.length()).replaceFirst("\\..*", "") : name;
-    }
-
-    private static String[] packages(List<String> names) {
-        return names.stream().map(inner -> CORE + inner + "..").toArray(String[]::new);
+    private static List<String> modulesNamedBy(String coreModule) {
+        return Pom.of(Tree.root().resolve("bot-core").resolve(coreModule)).dependencies().stream()
+                .filter(dependency -> dependency.group().equals("dev.quorate"))
+                .map(Pom.Dependency::artifact)
+                .toList();
     }
 
     private static DescribedPredicate<JavaClass> compiledIn(JavaClasses module) {

@@ -36,7 +36,8 @@ final class RichViews {
     static CertificateChain certificate(String name) {
         try {
             return CertificateChain.parse(Files.readString(Path.of(
-                            "../bot-core/diagnosis/src/test/resources/dev/quorate/core/detect/certificates", name + ".pem")))
+                            "../bot-core/diagnosis/src/test/resources/dev/quorate/core/detect/certificates",
+                            name + ".pem")))
                     .orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -60,7 +60,8 @@ public final class ClusterPorts {
     /// Executes the action once. `seen` gives the ids of members and the leader's endpoint. The result includes the
     /// host's state right after the action, if the plan has that host in its focus. `saving` receives the progress
     /// of a snapshot's download, and can end that or the writing of keys.
-    public ActionResult execute(Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
+    public ActionResult execute(
+            Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
         var plan = permit.plan();
         require(permit, Safeguard.covers(plan, action), action.getClass().getSimpleName());
         return switch (action) {

@@ -97,7 +97,7 @@ public final class KubernetesGuard {
         KeyFile.Change read(int number) throws IOException;
     }
 
-    interface Writer {
+    public interface Writer {
         /// Returns whether the key was written.
         boolean write(int number, KeyFile.Change change) throws IOException;
     }

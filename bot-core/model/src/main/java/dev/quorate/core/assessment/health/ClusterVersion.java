@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The version whose features a cluster uses, which can be older than that of its members' programs.
-import java.util.stream.Stream;
-
 public final class ClusterVersion {
     private ClusterVersion() {}
 

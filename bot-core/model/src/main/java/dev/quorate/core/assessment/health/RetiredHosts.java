@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Decides which hosts have left the cluster, so that the data on them is not the cluster's.
-import java.util.function.Predicate;
-
 public record RetiredHosts(ClusterState seen) {
     /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no
     /// member list has the member of its log. Or a plan has retired it, and no etcd runs there.
