@@ -12,7 +12,7 @@ only_changes=(-Dmaven.compiler.useIncrementalCompilation=false -Denforcer.skip)
 built=deploy/target/built-with-tests
 
 # Where, below a module's target, RecordBuilder writes the builders of the @Copyable records.
-generated=generated-sources/annotations
+generated="generated-sources/annotations"
 
 stamped_build() { # ARGUMENTS of Maven
   touch "$logs/building"

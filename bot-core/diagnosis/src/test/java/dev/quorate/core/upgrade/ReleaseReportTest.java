@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.assessment.hosts.VersionStep;
 import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.cluster.versions.VersionEffect;
-import dev.quorate.core.cluster.versions.VersionsPageTest;
+import dev.quorate.core.cluster.versions.VersionsPage;
 import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Instant;
@@ -114,6 +114,6 @@ final class ReleaseReportTest {
                     .formatted(
                             one.cve(), one.source(), one.exposure().words(), one.effect(), Amounts.list(one.fixes())));
         }
-        VersionsPageTest.holds("<!-- table of releases -->\n", page.toString());
+        VersionsPage.holds("<!-- table of releases -->\n", page.toString());
     }
 }

@@ -1,24 +1,18 @@
 package dev.quorate.core.cluster.versions;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorate.core.settings.RenamedFlag;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Checks that docs/reference/versions.md has the program's tables. `-Dgolden.write=true` writes them there.
-public final class VersionsPageTest {
-    private static final Path PAGE = Path.of("../../docs/reference/versions.md");
-    private static final String END = "<!-- end -->";
+final class VersionsPageTest {
 
     @Test
     void the_page_has_every_row_of_the_table() throws IOException {
-        holds(
+        VersionsPage.holds(
                 "<!-- table of effects -->\n",
                 Arrays.stream(VersionEffect.values())
                         .map(VersionEffect::moment)
@@ -53,7 +47,7 @@ public final class VersionsPageTest {
 
     @Test
     void the_page_has_every_flag_that_is_gone() throws IOException {
-        holds(
+        VersionsPage.holds(
                 "<!-- table of flags -->\n",
                 "| from | gone |\n|---|---|\n"
                         + Arrays.stream(DroppedFlags.values())
@@ -72,17 +66,8 @@ public final class VersionsPageTest {
                 .map(flag -> "| `--" + flag.name() + "` | " + (flag.isGate() ? "the feature gate `" : "`--")
                         + flag.successor() + "` |\n")
                 .collect(Collectors.joining());
-        holds("<!-- table of successors -->\n", "| gone | write instead |\n|---|---|\n" + shortened + renamed);
-    }
-
-    public static void holds(String start, String table) throws IOException {
-        var page = Files.readString(PAGE);
-        var from = page.indexOf(start) + start.length();
-        var to = page.indexOf(END, from);
-        if (Boolean.getBoolean("golden.write")) {
-            Files.writeString(PAGE, page.substring(0, from) + table + page.substring(to));
-        }
-        assertThat(Files.readString(PAGE)).contains(start + table + END);
+        VersionsPage.holds(
+                "<!-- table of successors -->\n", "| gone | write instead |\n|---|---|\n" + shortened + renamed);
     }
 
     private static String link(String source) {
