@@ -47,7 +47,7 @@ final class PlanTextDigestTest {
     @Test
     void any_changed_letter_or_digit_of_its_steps_is_found() throws IOException {
         var plan = readPlans().stream()
-                .max(Comparator.comparing(one -> one.body().length()))
+                .max(Comparator.comparingInt(one -> one.body().length()))
                 .orElseThrow();
         // UTF-8 has the same byte for each half of a surrogate pair that stands alone.
         var body = plan.body().replace("pair \\uD83D", "pair ?");
