@@ -40,6 +40,12 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
+      <artifactId>core-diagnosis</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
       <artifactId>core-chat</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

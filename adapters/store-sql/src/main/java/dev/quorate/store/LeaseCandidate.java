@@ -140,7 +140,7 @@ public final class LeaseCandidate implements AutoCloseable {
     private PostgresqlAuditRecord openAsLeader(LeaderLease lease) throws SQLException {
         try {
             schema.migrate();
-            new OutboxTables(NulReplacer.install(Jdbi.create(pool)), signatures).upgradeAll();
+            new OutboxTables(NulReplacer.install(Jdbi.create(pool)), signatures).upgradeEntries();
             return new PostgresqlAuditRecord(address, pool, signatures, Optional.of(lease));
         } catch (SQLException | RuntimeException e) {
             lease.release();

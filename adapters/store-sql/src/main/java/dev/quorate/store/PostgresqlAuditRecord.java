@@ -60,7 +60,7 @@ public final class PostgresqlAuditRecord extends SqlAuditRecord {
     @Override
     void copyInto(Path file) throws SQLException {
         var copy = SqliteFile.openCopy(file);
-        SchemaMigrator.ofSqlite(file, copy).migrate();
+        SchemaMigrator.ofSqlite(file, copy).createLike(SchemaMigrator.ofPostgresql(address.toString(), pool));
         try (var from = pool.getConnection();
                 var to = copy.getConnection()) {
             from.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);

@@ -66,6 +66,20 @@ final class SchemaMigrator {
         }
     }
 
+    /// Creates the tables in the version that `original` has, so that the release which wrote that can restore a copy.
+    void createLike(SchemaMigrator original) {
+        var version = Arrays.stream(original.flyway.info().applied())
+                .map(MigrationInfo::getVersion)
+                .filter(Objects::nonNull)
+                .max(MigrationVersion::compareTo)
+                .orElse(MigrationVersion.LATEST);
+        Flyway.configure(SchemaMigrator.class.getClassLoader())
+                .configuration(flyway.getConfiguration())
+                .target(version)
+                .load()
+                .migrate();
+    }
+
     /// Checks the schema for reading, without migrating. The tables from before signing have all that a reader needs.
     /// Returns whether they have signatures.
     boolean checkReadable() throws SQLException {

@@ -77,7 +77,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
             var signatures = RowSigner.withKey(key.secret());
             var database = Jdbi.create(pool);
             new SigningTable(file.toString(), database, signatures).signFileIfUnsigned(key);
-            new OutboxTables(database, signatures).upgradeAll();
+            new OutboxTables(database, signatures).upgradeEntries();
             return new SqliteAuditRecord(file, pool, signatures, Optional.of(writerLock));
         } catch (RuntimeException e) {
             pool.close();

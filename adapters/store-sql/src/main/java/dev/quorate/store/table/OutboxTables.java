@@ -35,7 +35,7 @@ public final class OutboxTables {
 
     private final Jdbi database;
     private final RowSigner signatures;
-    private final StrictJson<Notice> json = new StrictJson<>(Notice.class, "the notice");
+    private final StrictJson<Notice> json = new StrictJson<>(JsonUpgrades.MAPPER, Notice.class, "the notice");
 
     public OutboxTables(Jdbi database, RowSigner signatures) {
         this.database = database;
@@ -138,7 +138,9 @@ public final class OutboxTables {
         var row = Row.of(result);
         var notice = readNotice(row, signatures.matches(result.getString("mac"), row.sign(signatures)));
         var place = new Place(row.room(), row.thread());
-        return new OutboxEntry(row.number(), parseTime(row.number(), row.at()), new Outgoing(place, notice));
+        var at = parseTime(row.number(), row.at());
+        return new OutboxEntry(
+                row.number(), at, new Outgoing(place, JsonUpgrades.completeNotice(notice, row.number(), at)));
     }
 
     /// Returns an error notice for an entry from a newer version or one that no bot wrote. Throwing here would block
@@ -227,29 +229,11 @@ public final class OutboxTables {
         });
     }
 
-    /// Rewrites what an earlier release has left in today's form. A row that no bot wrote stays as it is, because the
-    /// new signature would vouch for it.
-    public void upgradeAll() {
-        database.useTransaction(transaction -> {
-            transaction
-                    .createQuery("select * from letter")
-                    .map((row, _) -> Map.entry(Row.of(row), row.getString("mac")))
-                    .list()
-                    .stream()
-                    .filter(row ->
-                            signatures.matches(row.getValue(), row.getKey().sign(signatures)))
-                    .forEach(row -> upgradeNotice(transaction, row.getKey()));
-            EntryUpgrades.ALL.forEach(upgrade -> upgradeMetadata(transaction, upgrade));
-        });
-    }
-
-    private void upgradeNotice(Handle transaction, Row row) {
-        var body = JsonUpgrades.upgradeNotice(row.body(), row.number(), row.at());
-        if (!body.equals(row.body())) {
-            var mac = new Row(row.chat(), row.number(), row.at(), row.room(), row.thread(), body).sign(signatures);
-            var update = "update letter set body = ?, mac = ? where chat = ? and number = ?";
-            transaction.execute(update, body, mac, row.chat(), row.number());
-        }
+    /// Rewrites entries in today's form. One that no bot wrote stays as it is, because the new signature would vouch
+    /// for it.
+    public void upgradeEntries() {
+        database.useTransaction(
+                transaction -> EntryUpgrades.ALL.forEach(upgrade -> upgradeMetadata(transaction, upgrade)));
     }
 
     private void upgradeMetadata(Handle transaction, EntryUpgrade upgrade) {

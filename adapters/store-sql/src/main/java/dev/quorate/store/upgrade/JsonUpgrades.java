@@ -5,7 +5,6 @@ import static dev.quorate.store.upgrade.JsonUpgrade.edit;
 import static dev.quorate.store.upgrade.JsonUpgrade.parse;
 import static dev.quorate.store.upgrade.JsonUpgrade.rename;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -33,7 +32,6 @@ import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.RunEvent;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -87,18 +85,11 @@ public final class JsonUpgrades {
 
     private JsonUpgrades() {}
 
-    /// An unreadable notice stays as it is. Its sender reports that, and goes on with the next one.
-    public static String upgradeNotice(String body, long number, String at) {
-        try {
-            var notice = MAPPER.readValue(body, Notice.class);
-            var upgraded = notice instanceof Notice.Incident incident
-                            && incident.turn().isEmpty()
-                    ? addTurn(incident, number, Instant.parse(at))
-                    : notice;
-            return MAPPER.writerFor(Notice.class).writeValueAsString(upgraded);
-        } catch (JsonProcessingException | DateTimeParseException _) {
-            return body;
-        }
+    /// Completes a waiting notice with what only its row tells.
+    public static Notice completeNotice(Notice notice, long number, Instant at) {
+        return notice instanceof Notice.Incident incident && incident.turn().isEmpty()
+                ? addTurn(incident, number, at)
+                : notice;
     }
 
     /// Up to 0.7.0, a notice of the watch replaced the text of its message. It becomes a turn in that thread.

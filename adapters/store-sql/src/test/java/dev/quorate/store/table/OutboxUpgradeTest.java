@@ -15,7 +15,7 @@ final class OutboxUpgradeTest {
     private static final String OLD = "{\"kind\":\"broken\",\"text\":\"oops\"}";
 
     @Test
-    void opening_rewrites_the_old_messages_of_a_bot_and_signs_no_forged_one(@TempDir Path directory) throws Exception {
+    void an_old_message_is_read_without_a_write_that_could_fill_the_disk(@TempDir Path directory) throws Exception {
         var file = directory.resolve("quorate.db");
         SqliteAuditRecord.open(file).close();
         var signer = RowSigner.withKey(SigningKeyFile.loadOrCreate(file).secret());
@@ -36,7 +36,7 @@ final class OutboxUpgradeTest {
             assertThat(handle.select("select body from letter order by number")
                             .mapTo(String.class)
                             .list())
-                    .containsExactly("{\"kind\":\"broken\",\"run\":\"\",\"text\":\"oops\"}", OLD);
+                    .containsExactly(OLD, OLD);
         }
     }
 }

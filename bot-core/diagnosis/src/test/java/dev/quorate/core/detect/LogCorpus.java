@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /// The lines that `deploy/tools/record-logs` has recorded, as they reach a detector.
 public final class LogCorpus {
-    private static final Path FOLDER = Path.of("src/test/resources/dev/quorate/core/detect/corpus");
+    private static final Path FOLDER = Path.of("../diagnosis/src/test/resources/dev/quorate/core/detect/corpus");
 
     /// Under systemd, etcd 3.4 sends its lines to the journal without this.
     private static final Pattern TEXT_PREFIX = Pattern.compile("^\\d{4}-\\S+ \\S+ [A-Z] \\| [\\w/]+: ");

@@ -4,7 +4,7 @@ import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import java.util.List;
 
-/// The right to run one plan. Only this package creates one, from a request and its votes. `runner.ClusterPorts`, the
+/// The right to run one plan. Only this package creates one, from a request and its votes. `gate.ClusterPorts`, the
 /// only holder of the ports that change a cluster or a host, asks for it with every action.
 public final class Permit {
     private final Request request;

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.members.Url;
 import java.io.IOException;
 import java.time.Duration;
 
-/// One cluster's whole etcd API, which only `runner.ClusterPorts` may call. Everybody else takes an [EtcdReader].
+/// One cluster's whole etcd API, which only `gate.ClusterPorts` may call. Everybody else takes an [EtcdReader].
 public interface EtcdPort extends SnapshotReader {
     /// Makes the call once. An error that does not prove that nothing happened is Unknown.
     CallOutcome call(EtcdCall call, Url via, Duration deadline);

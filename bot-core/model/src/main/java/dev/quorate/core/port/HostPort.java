@@ -6,7 +6,7 @@ import dev.quorate.core.plan.Action;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The hosts of one cluster, on which only `runner.ClusterPorts` may act. Everybody else takes a [HostReader].
+/// The hosts of one cluster, on which only `gate.ClusterPorts` may act. Everybody else takes a [HostReader].
 public interface HostPort extends HostReader {
     /// Executes the action once. A lost connection or a timeout is Unknown; an exit code is Done or Refused.
     CallOutcome execute(Action.OnHost action, Duration deadline);

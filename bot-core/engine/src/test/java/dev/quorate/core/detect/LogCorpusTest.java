@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.logs.ParsedLine.Level;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -272,12 +271,7 @@ final class LogCorpusTest {
     private static Map<String, LogPattern> findPatterns() {
         var found = new TreeMap<String, LogPattern>();
         try {
-            var root = Path.of(LogPattern.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            for (var name : findClassesThatUsePatterns(root)) {
+            for (var name : findClassesThatUsePatterns()) {
                 var type = Class.forName(name);
                 for (var field : type.getDeclaredFields()) {
                     if (field.getType() == LogPattern.class && Modifier.isStatic(field.getModifiers())) {
@@ -286,21 +280,21 @@ final class LogCorpusTest {
                     }
                 }
             }
-        } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
+        } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
         return found;
     }
 
-    private static List<String> findClassesThatUsePatterns(Path root) throws IOException {
+    /// Searches all modules of the core. This test is in the last one, so all are compiled.
+    private static List<String> findClassesThatUsePatterns() throws IOException {
         var names = new ArrayList<String>();
-        try (var files = Files.walk(root)) {
-            for (var file :
-                    files.filter(path -> path.toString().endsWith(".class")).toList()) {
+        try (var files = Files.walk(Path.of(".."))) {
+            for (var file : files.filter(path -> path.toString().matches(".*/target/classes/.*\\.class"))
+                    .toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("/LogPattern;")) {
-                    names.add(root.relativize(file)
-                            .toString()
-                            .replace(".class", "")
+                    names.add(file.toString()
+                            .replaceAll(".*/target/classes/|\\.class$", "")
                             .replace('/', '.'));
                 }
             }
