@@ -149,7 +149,8 @@ final class HouseStyleTest {
     @Test
     void decisions_read_a_fingerprint_only_through_its_typed_reader() {
         assertThat(CompiledClasses.everyone().stream()
-                        .filter(type -> !type.getName().startsWith(Fingerprint.class.getName()))
+                        .filter(type -> !JavaClass.Predicates.belongToAnyOf(Fingerprint.class)
+                                .test(type))
                         .flatMap(type -> type.getAccessesFromSelf().stream())
                         .filter(access -> access.getTargetOwner().isEquivalentTo(Fingerprint.Difference.class)
                                 || (access.getTargetOwner().isEquivalentTo(Fingerprint.class)
