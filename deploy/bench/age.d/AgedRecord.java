@@ -1,12 +1,13 @@
+import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.file.SigningKeyFile;
-import dev.quorate.store.json.EventCodec;
 import dev.quorate.store.json.StrictJson;
 import dev.quorate.store.table.OutboxTables;
 import dev.quorate.store.table.RowSigner;
@@ -29,7 +30,7 @@ import org.jdbi.v3.core.Jdbi;
 ///     java -cp 'deploy/target/lib/*' AgedRecord.java RELEASED.db NEW.db CLUSTER CLUSTER_ID RUNS
 final class AgedRecord {
     private static final int EVENTS_PER_RUN = 43;
-    private static final EventCodec CODEC = new EventCodec();
+    private static final StrictJson<RunEvent> EVENTS = new StrictJson<>(RunEvent.class, "the event");
     private static final StrictJson<IncidentEvent> INCIDENTS = new StrictJson<>(IncidentEvent.class, "the event");
 
     private record Event(Class<?> type, String body) {}
@@ -78,7 +79,7 @@ final class AgedRecord {
             }
             events.add(new RunEvent.Closed(RunState.DONE, "10.0.1.2 was replaced"));
             return events.stream()
-                    .map(event -> new Event(event.getClass(), CODEC.write(run, 1, event)))
+                    .map(event -> new Event(event.getClass(), EVENTS.write("an event", event)))
                     .toList();
         }
     }
@@ -89,8 +90,10 @@ final class AgedRecord {
                 .replace("181c969f82c4656", clusterId)
                 .replace("2026-11-22T02:11:20Z", at.toString())
                 .replace("20261122T021120Z", compact);
-        var before = digestOf(model.getFirst().body());
-        var digest = digestOf(moved.apply(model.getFirst().body()));
+        var before = requestIn(model.getFirst().body()).digest().hex();
+        var digest = StoredJson.digestOfNew(
+                        requestIn(moved.apply(model.getFirst().body())).plan())
+                .hex();
         var brief = digest.substring(0, 8);
         var run = new RunId(compact.replace('T', '-').replace('Z', '-') + brief);
         var events = model.stream()
@@ -105,9 +108,8 @@ final class AgedRecord {
         insert(new RunId("incident-" + run), "incident/" + cluster, "", at, bodies.toList());
     }
 
-    private static String digestOf(String proposal) {
-        var proposed = (RunEvent.Proposed) CODEC.read(new RunId("model"), 1, proposal);
-        return proposed.request().digest().hex();
+    private static Request requestIn(String proposal) {
+        return ((RunEvent.Proposed) EVENTS.read("the model", proposal)).request();
     }
 
     private void insert(RunId id, String owner, String digest, Instant at, List<Event> events) {

@@ -3,6 +3,7 @@ package dev.quorate.deploy.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.port.Inventory;
@@ -11,6 +12,7 @@ import dev.quorate.core.recording.LineageReader;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.store.SqlAuditRecord;
@@ -88,7 +90,13 @@ final class RunSummariesTest {
     @Test
     void a_conversion_that_is_cut_off_keeps_its_finished_pages() throws Exception {
         ReleasedStore.inSqlite(RESTORED, folder, audit -> {
-            var proposal = audit.entries(audit.runs(EU).getLast()).getFirst().event();
+            var old = RunProgress.of(audit.entries(audit.runs(EU).getLast()));
+            var request = Request.of(
+                    old.plan(),
+                    old.request().rule(),
+                    Instant.EPOCH,
+                    old.request().origin());
+            var proposal = new RunEvent.Proposed(request, old.place(), List.of());
             for (var copy = 0; copy < 150; copy++) {
                 var run = new RunId("20261123-000000-%08x".formatted(copy));
                 audit.append(run, 0, Instant.EPOCH, proposal);

@@ -140,7 +140,9 @@ public final class OutboxTables {
         var place = new Place(row.room(), row.thread());
         var at = parseTime(row.number(), row.at());
         return new OutboxEntry(
-                row.number(), at, new Outgoing(place, JsonUpgrades.completeNotice(notice, row.number(), at)));
+                row.number(),
+                at,
+                new Outgoing(place, JsonUpgrades.completeNotice(notice, row.body(), row.number(), at)));
     }
 
     /// Returns an error notice for an entry from a newer version or one that no bot wrote. Throwing here would block

@@ -85,9 +85,11 @@ public final class JsonUpgrades {
 
     private JsonUpgrades() {}
 
-    /// Completes a waiting notice with what only its row tells.
-    public static Notice completeNotice(Notice notice, long number, Instant at) {
-        return notice instanceof Notice.Incident incident && incident.turn().isEmpty()
+    /// Completes a waiting notice with what only its row tells. Today's `body` states a turn, also an empty one.
+    public static Notice completeNotice(Notice notice, String body, long number, Instant at) {
+        return notice instanceof Notice.Incident incident
+                        && incident.turn().isEmpty()
+                        && !body.contains("\"turn\":null")
                 ? addTurn(incident, number, at)
                 : notice;
     }
