@@ -6,6 +6,8 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.file.SigningKeyFile;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,21 @@ final class OutboxUpgradeTest {
                             .mapTo(String.class)
                             .list())
                     .containsExactly(OLD, OLD);
+        }
+    }
+
+    @Test
+    void opening_rewrites_an_old_entry_of_a_bot_and_signs_no_forged_one(@TempDir Path directory) {
+        var file = directory.resolve("quorate.db");
+        try (var store = SqliteAuditRecord.open(file)) {
+            store.outbox().markDelivered("c", List.of(), Map.of("whole/own", "file"));
+        }
+        var forge = "insert into memo (chat, name, word, mac) values ('c', 'whole/forged', 'file', 'forged')";
+        Jdbi.create("jdbc:sqlite:" + file).useHandle(handle -> handle.execute(forge));
+
+        try (var store = SqliteAuditRecord.open(file)) {
+            assertThat(store.outbox().metadata("c", "whole/own")).contains("missing");
+            assertThat(store.outbox().metadata("c", "whole/forged")).isEmpty();
         }
     }
 }
