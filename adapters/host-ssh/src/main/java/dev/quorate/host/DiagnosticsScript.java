@@ -26,8 +26,6 @@ import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
-import dev.quorate.host.ssh.SshConnection;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -35,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,15 +49,15 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
 
     /// A run that the host cuts short still gives what was read until then.
-    HostExam readDiagnostics(SshConnection connection, Deadline deadline) {
-        return connection.run(buildCommand(), deadline) instanceof ScriptOutcome.Exited exited
+    HostExam readDiagnostics(Function<ScriptCommand, ScriptOutcome> runner) {
+        return runner.apply(buildCommand()) instanceof ScriptOutcome.Exited exited
                 ? parse(exited.out()).orElse(HostExam.UNREAD)
                 : HostExam.UNREAD;
     }
 
-    Optional<WarningLog> readWarnings(SshConnection connection, Deadline deadline) {
+    Optional<WarningLog> readWarnings(Function<ScriptCommand, ScriptOutcome> runner) {
         var command = ScriptCommand.of(HostScript.WARNINGS, findUnitName(), findContainer());
-        return connection.run(command, deadline) instanceof ScriptOutcome.Exited exited
+        return runner.apply(command) instanceof ScriptOutcome.Exited exited
                 ? new HostLogParser(ScriptOutput.parse(exited.out()), redaction).parseWarnings()
                 : Optional.empty();
     }

@@ -43,6 +43,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final Clock clock;
     private final Redactor redaction;
     private final HostObserver observer;
+    private final SharedReads sharedReads;
     private final SshConnectionFactory factory;
     private final Runnable releaseFactory;
 
@@ -68,6 +69,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
         this.settings = settings;
         this.clientPorts = new ConcurrentHashMap<>(settings.clientPorts());
         this.observer = new HostObserver(clock, redaction, clientPorts);
+        this.sharedReads = new SharedReads(clock);
     }
 
     @Override
@@ -83,14 +85,19 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return Optional.of(new DiagnosticsScript(host, redaction)
-                .readDiagnostics(connectionFor(host.address()), Deadline.after(deadline)));
+        return Optional.of(
+                new DiagnosticsScript(host, redaction).readDiagnostics(command -> readShared(host, command, deadline)));
     }
 
     @Override
     public Optional<WarningLog> readWarnings(HostView.Reached host, Duration deadline) {
-        return new DiagnosticsScript(host, redaction)
-                .readWarnings(connectionFor(host.address()), Deadline.after(deadline));
+        return new DiagnosticsScript(host, redaction).readWarnings(command -> readShared(host, command, deadline));
+    }
+
+    /// What is read for an observation is never older than that observation's own start.
+    private ScriptOutcome readShared(HostView.Reached host, ScriptCommand command, Duration deadline) {
+        var since = host.evidence().at().minus(host.evidence().took());
+        return sharedReads.run(connectionFor(host.address()), command, deadline, since);
     }
 
     @Override
@@ -140,6 +147,8 @@ public final class SshHosts implements HostPort, AutoCloseable {
     public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         var result = new HostActionRunner(redaction, focus.walDirectory(), false, walCacheOf(action.host()))
                 .run(action, observer.buildBriefCommand(focus), connectionFor(action), Deadline.after(deadline));
+        // This observation starts with the action, so its start does not rule out a read from before the change.
+        sharedReads.closeRunning();
         return result.outcome() instanceof CallOutcome.Done
                 ? new ActionResult(
                         result.outcome(), observer.parseBriefObservation(focus, result.observation(), result.took()))

@@ -68,6 +68,32 @@ final class SshHostsTest {
     }
 
     @Test
+    void the_diagnostics_of_two_looks_that_overlap_take_one_command() {
+        host.behave(shell -> {
+            shell.say(Fixtures.text("look-running.out"));
+            shell.exit(0);
+        });
+        var views = List.of((HostView.Reached) look(), (HostView.Reached) look());
+        var commands = new AtomicInteger();
+        var answering = new CountDownLatch(1);
+        host.behave(shell -> {
+            commands.incrementAndGet();
+            Await.latch("both callers", answering);
+            shell.exit(0);
+        });
+
+        var reads = views.stream()
+                .map(view -> new FutureTask<>(() -> hosts.readDiagnostics(view, Await.DEADLINE)))
+                .toList();
+        var callers = reads.stream().map(Thread::startVirtualThread).toList();
+        Await.until("two callers", () -> callers.stream().allMatch(one -> one.getState() == Thread.State.WAITING));
+        answering.countDown();
+
+        reads.forEach(read -> assertThat(Await.result("the diagnostics", read)).isPresent());
+        assertThat(commands).hasValue(1);
+    }
+
+    @Test
     void a_look_reads_what_the_host_answered_and_says_where_it_comes_from() {
         host.behave(shell -> {
             shell.say(Fixtures.text("look-running.out"));

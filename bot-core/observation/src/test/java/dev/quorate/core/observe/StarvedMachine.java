@@ -1,6 +1,7 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Address;
@@ -82,6 +83,13 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
         return isInTime(host, deadline, view instanceof HostView.Unreached)
                 ? view
                 : new HostView.Unreached(host, view.evidence(), HostView.Obstacle.TIMEOUT, "no answer", "Look.");
+    }
+
+    @Override
+    public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+        return isInTime(host.address(), deadline, false)
+                ? cluster.readDiagnostics(host, deadline)
+                : Optional.of(HostExam.UNREAD);
     }
 
     private boolean isInTime(Address host, Duration deadline, boolean isSilent) {

@@ -99,6 +99,15 @@ final class StallAwareDeadlineTest {
     }
 
     @Test
+    void diagnostics_that_the_bot_was_too_slow_for_are_read_again() {
+        var host = (HostView.Reached) cluster.observe(first.address(), Optional.empty(), FOR_EVER);
+        machine.holdsUp(ofSeconds(5), 1);
+
+        assertThat(clusterPorts.hosts().readDiagnostics(host, ofSeconds(3)))
+                .hasValueSatisfying(exam -> assertThat(exam.unread()).isEmpty());
+    }
+
+    @Test
     void the_wait_ends_at_the_limit() {
         machine.holdsUp(FOR_EVER, 1);
 

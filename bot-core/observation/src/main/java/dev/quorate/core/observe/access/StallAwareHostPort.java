@@ -41,8 +41,9 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return new StallAwareDeadline(clock)
-                .read(deadline, within -> hosts.readDiagnostics(host, within), Optional::isEmpty);
+        Predicate<Optional<HostExam>> failed =
+                read -> read.filter(HostExam::isUnread).isPresent();
+        return new StallAwareDeadline(clock).read(deadline, within -> hosts.readDiagnostics(host, within), failed);
     }
 
     @Override
