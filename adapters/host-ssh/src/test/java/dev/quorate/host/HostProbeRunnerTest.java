@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.script.HostScript;
-import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -48,7 +47,7 @@ final class HostProbeRunnerTest {
         host = new ScriptedHost(temporary);
         host.behave(shell -> shell.runForReal(System.getenv("PATH"), _ -> {}));
         hosts = SshHostsFixture.create(
-                new SshSettings("root", host.privateKey(), host.knownHosts(), host.port(), Map.of()), new TestClock());
+                SshHostsFixture.settings("root", host.privateKey(), host.knownHosts(), host.port()), new TestClock());
     }
 
     @AfterEach

@@ -203,7 +203,7 @@ public final class ScriptedHost implements AutoCloseable {
     }
 
     public SshSettings settings() {
-        return new SshSettings("core", privateKey(), knownHosts(), port, Map.of());
+        return SshHostsFixture.settings("core", privateKey(), knownHosts(), port);
     }
 
     public void pinAnotherKey() throws IOException {

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -761,19 +760,6 @@ final class SshHostsTest {
     }
 
     private SshSettings at(int port) {
-        return new SshSettings(
-                "root",
-                host.privateKey(),
-                host.knownHosts(),
-                22,
-                Map.of(
-                        HOST,
-                        new SshSettings.Login(
-                                HOST,
-                                port,
-                                "core",
-                                SshSettings.Keys.ofFile(host.privateKey()),
-                                host.knownHosts(),
-                                Optional.empty())));
+        return SshHostsFixture.settings("core", host.privateKey(), host.knownHosts(), port);
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;
 import dev.quorate.kubernetes.MountedCertificates.Pair;
 import dev.quorate.kubernetes.SecretKey;
@@ -73,7 +73,7 @@ public final class SecretAdvice {
             return "etcd requires a password. Add " + password + ", or --user and --password-file.";
         }
         return "etcd accepts the client certificate, but denies access. Its common name "
-                + CertificateChain.sanitizeName(commonName.get())
+                + TextEscaper.sanitizeName(commonName.get())
                 + " may be no user of etcd with the role root, as in a server's certificate. Name the certificate of"
                 + " such a user with " + spelling.apply("tls-secret", "SECRET") + ". If etcd has passwords, add "
                 + password + " instead, or --user and --password-file.";

@@ -142,7 +142,7 @@ final class BastionLabTest {
             authorize(Files.readString(folder.resolve(type + ".pub")));
             assertThat(refusal(new Keys(Optional.of(key), Optional.of(passphrase), Optional.empty())))
                     .isEmpty();
-            assertThat(refusal(Keys.ofFile(key))).contains("cannot be used");
+            assertThat(refusal(KeyLogin.keyFile(key))).contains("cannot be used");
         }
         var socket = folder.resolve("agent");
         var ofAgent = new Keys(Optional.empty(), Optional.empty(), Optional.of(socket));
@@ -162,7 +162,7 @@ final class BastionLabTest {
         shell("for name in trusted foreign; do ssh-keygen -qt ed25519 -N '' -f $name; done");
         authorize("cert-authority " + Files.readString(folder.resolve("trusted.pub")));
         for (var type : List.of("ed25519", "rsa")) {
-            var keys = Keys.ofFile(folder.resolve(type));
+            var keys = KeyLogin.keyFile(folder.resolve(type));
             var sign = "ssh-keygen -q -I bot -n core -s %s " + type + ".pub";
             shell("ssh-keygen -qt " + type + " -N '' -f " + type + "; " + sign.formatted("trusted"));
             assertThat(refusal(keys)).as(type).isEmpty();

@@ -14,9 +14,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.ssh.SshConnectionFactory;
-import dev.quorate.host.ssh.SshSettings;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class SshHostsLabTest extends HostContract {
     private static final WallClock CLOCK = new WallClock();
     private static final SshHosts HOSTS = new SshHosts(
-            new SshSettings("core", Lab.STATE.resolve("id_ed25519"), Lab.STATE.resolve("known_hosts"), 22, Map.of()),
+            KeyLogin.settings("core", Lab.STATE.resolve("id_ed25519"), Lab.STATE.resolve("known_hosts"), 22),
             CLOCK,
             new Redactor(),
             new SshConnectionFactory(CLOCK));

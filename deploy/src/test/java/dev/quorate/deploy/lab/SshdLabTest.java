@@ -15,7 +15,6 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.ssh.SshConnectionFactory;
-import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,10 +189,7 @@ final class SshdLabTest {
         var file = Files.writeString(folder.resolve("known_hosts"), known + "\n");
         var clock = new WallClock();
         return new SshHosts(
-                new SshSettings("core", userKey, file, 22, Map.of()),
-                clock,
-                new Redactor(),
-                new SshConnectionFactory(clock));
+                KeyLogin.settings("core", userKey, file, 22), clock, new Redactor(), new SshConnectionFactory(clock));
     }
 
     private static Obstacle obstacle(HostView view) {

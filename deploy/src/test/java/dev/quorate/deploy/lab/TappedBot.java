@@ -122,14 +122,15 @@ final class TappedBot implements AutoCloseable {
         return ended;
     }
 
-    /// Asks in the terminal and in each chat, and waits until all have got the pattern `answer`.
+    /// Asks in all chats at once and then in the terminal, and waits until all have got the pattern `answer`. The
+    /// terminal's client comes last, because its start takes the processors that the lab's hosts need to answer.
     void asksEverywhere(String question, String answer) throws InterruptedException {
         var before = countSent();
         var _ = slack.person(SlackRoom.ALICE).mentions(SlackRoom.ID, question);
         var _ = discord.person(DISCORD_ALICE).mentions(DISCORD_ROOM, question);
         mattermost.says("alice", "ops", "", "@quorate " + question);
-        assertThat(says("alice", question).text()).containsPattern(answer);
         awaitInChats(before, answer);
+        assertThat(says("alice", question).text()).containsPattern(answer);
     }
 
     /// Returns how much each outlet has got so far, for [#awaitInChats].

@@ -21,9 +21,9 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.DirectNetwork;
+import dev.quorate.deploy.lab.KeyLogin;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.ssh.SshConnectionFactory;
-import dev.quorate.host.ssh.SshSettings;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.store.SqliteAuditRecord;
 import dev.quorate.store.file.SpoolFolder;
@@ -33,7 +33,6 @@ import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -77,8 +76,8 @@ final class StreamingBot {
     public static void main(String[] arguments) throws Exception {
         var own = Path.of(arguments[0]);
         var keys = Path.of(arguments[1]);
-        var ssh = new SshSettings(
-                "root", keys.resolve("key"), keys.resolve("known_hosts"), Integer.parseInt(arguments[2]), Map.of());
+        var ssh = KeyLogin.settings(
+                "root", keys.resolve("key"), keys.resolve("known_hosts"), Integer.parseInt(arguments[2]));
         var sshClock = new HeldClock();
         try (var record = SqliteAuditRecord.open(own.resolve("quorate.db"));
                 var hosts = new SshHosts(ssh, sshClock, new Redactor(), new SshConnectionFactory(sshClock))) {

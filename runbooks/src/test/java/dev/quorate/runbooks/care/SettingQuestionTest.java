@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.cluster.pods.PodFacts;
-import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
@@ -219,7 +218,7 @@ final class SettingQuestionTest {
             scene.host(
                     number,
                     host -> host.owner =
-                            ScenePod.of("uid", "etcd", new PodFacts.Running(Scene.AT), PodRepairFacts.NONE));
+                            ScenePod.of("uid", "etcd", new PodFacts.Running(Scene.AT), ScenePod.NO_REPAIR));
         }
         return scene;
     }

@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.pods.PodFacts;
-import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
@@ -82,7 +81,7 @@ final class KnownFactsTest {
         "$(FROM_A_SECRET), unknown"
     })
     void a_pod_has_the_scheme_and_the_port_on_which_it_listens(String listen, String expected) {
-        var owner = ScenePod.of("uid", "etcd", new PodFacts.Running(Scene.AT), PodRepairFacts.NONE);
+        var owner = ScenePod.of("uid", "etcd", new PodFacts.Running(Scene.AT), ScenePod.NO_REPAIR);
         ((HostView.Pod) owner.orElseThrow()).facts().template().environment().put(LISTEN, listen);
         var scene = onAllHosts(host -> host.owner = owner).secure();
 

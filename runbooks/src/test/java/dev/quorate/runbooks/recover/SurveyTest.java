@@ -25,7 +25,6 @@ import dev.quorate.core.cluster.past.DataTrail;
 import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.cluster.past.RecordedSnapshotUses;
 import dev.quorate.core.cluster.pods.PodFacts;
-import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.loss.DataLossDetector;
@@ -326,7 +325,7 @@ final class SurveyTest {
         for (var number = 1; number <= ages.length; number++) {
             var created = Scene.AT.minus(ages[number - 1]);
             scene.silent(number).host(number, host -> {
-                host.owner = ScenePod.of("uid", "etcd:3.6.7", crashed, PodRepairFacts.NONE, Optional.of(created));
+                host.owner = ScenePod.of("uid", "etcd:3.6.7", crashed, ScenePod.NO_REPAIR, Optional.of(created));
                 host.dataKnown = false;
             });
         }

@@ -11,14 +11,6 @@ import java.util.function.Function;
 /// - `logins`: the login for each host
 /// - `clientPorts`: etcd's client port on each host, 2379 by default; distinguishes it from another etcd there
 public record SshSettings(Function<Address, Login> logins, Map<Address, Integer> clientPorts) {
-    /// One key and no jump host. `others` are the hosts that differ.
-    public SshSettings(String user, Path privateKey, Path knownHosts, int port, Map<Address, Login> others) {
-        this(
-                host -> others.getOrDefault(
-                        host, new Login(host, port, user, Keys.ofFile(privateKey), knownHosts, Optional.empty())),
-                Map.of());
-    }
-
     public SshSettings {
         clientPorts = Map.copyOf(clientPorts);
     }
@@ -34,11 +26,7 @@ public record SshSettings(Function<Address, Login> logins, Map<Address, Integer>
     /// - `file`: a private key that nobody else can read; a `-cert.pub` beside it is offered first
     /// - `passphrase`: a file with the passphrase of that key
     /// - `agent`: the socket of an ssh-agent
-    public record Keys(Optional<Path> file, Optional<Path> passphrase, Optional<Path> agent) {
-        public static Keys ofFile(Path file) {
-            return new Keys(Optional.of(file), Optional.empty(), Optional.empty());
-        }
-    }
+    public record Keys(Optional<Path> file, Optional<Path> passphrase, Optional<Path> agent) {}
 
     public Login loginFor(Address host) {
         return logins.apply(host);

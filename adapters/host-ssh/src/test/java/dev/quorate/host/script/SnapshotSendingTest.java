@@ -12,7 +12,6 @@ import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
-import dev.quorate.host.ssh.SshSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -26,7 +25,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -61,7 +59,7 @@ final class SnapshotSendingTest {
         host = new ScriptedHost(directory);
         host.behaveFromTheStart(shell -> forReal(shell, shell.in()::transferTo));
         hosts = SshHostsFixture.create(
-                new SshSettings("root", host.privateKey(), host.knownHosts(), host.port(), Map.of()), new TestClock());
+                SshHostsFixture.settings("root", host.privateKey(), host.knownHosts(), host.port()), new TestClock());
     }
 
     @AfterEach

@@ -22,7 +22,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -60,7 +59,7 @@ final class FaultyNetworkTest {
         Files.writeString(
                 host.knownHosts(),
                 Files.readString(host.knownHosts()).replace(":" + host.port() + " ", ":" + proxy.port() + " "));
-        settings = new SshSettings("core", host.privateKey(), host.knownHosts(), proxy.port(), Map.of());
+        settings = SshHostsFixture.settings("core", host.privateKey(), host.knownHosts(), proxy.port());
         hosts = SshHostsFixture.create(settings, new TestClock());
     }
 

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -111,7 +110,7 @@ final class LoginBackoffTest {
     }
 
     private SshSettings at(int port) {
-        return new SshSettings("core", host.privateKey(), host.knownHosts(), port, Map.of());
+        return SshHostsFixture.settings("core", host.privateKey(), host.knownHosts(), port);
     }
 
     private static Unreached unreached(SshHosts hosts) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.testing.Await;
+import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,7 +82,7 @@ final class SshAlgorithmsTest {
                     () -> !sshd.isAlive() || Files.readString(log()).contains("Server listening"));
             assertThat(log()).content().contains("Server listening");
             var login = new SshSettings.Login(
-                    new Address("127.0.0.1"), port, USER, SshSettings.Keys.ofFile(key), knownHosts, Optional.empty());
+                    new Address("127.0.0.1"), port, USER, SshHostsFixture.keyFile(key), knownHosts, Optional.empty());
             var result = new SshDialer(new TestClock())
                     .dial(login, Optional.empty(), Deadline.after(Await.DEADLINE), _ -> {});
             if (result instanceof SshDialer.Connected(var client)) {

@@ -19,7 +19,6 @@ import dev.quorate.core.watch.ClusterStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -204,7 +203,7 @@ record ClusterPage(
                         ? "Dated in the future"
                         : RichText.formatTimeBetween(snapshot.at(), now) + " old",
                 Amounts.bytes(snapshot.bytes()),
-                String.format(Locale.ROOT, "%,d", snapshot.revision()),
+                Amounts.groupThousands(snapshot.revision()),
                 testResult.orElse(new Badge(Badge.IDLE, "no restore test")),
                 keys + location + (snapshot.isReplayed() ? ", replayed from the change log" : ""),
                 remarks);

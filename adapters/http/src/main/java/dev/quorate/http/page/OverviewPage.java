@@ -163,8 +163,8 @@ record OverviewPage(
     }
 
     private static List<StateFilter> buildFilters(List<RankedCluster> all, SiteLink link, String chosen) {
-        var filters = new ArrayList<>(List.of(new StateFilter(
-                "all", "all", String.format(Locale.ROOT, "%,d", all.size()), link.toString(), chosen.isEmpty())));
+        var filters = new ArrayList<>(List.of(
+                new StateFilter("all", "all", Amounts.groupThousands(all.size()), link.toString(), chosen.isEmpty())));
         for (var state : ClusterStatus.State.values()) {
             var count = all.stream().filter(cluster -> cluster.state() == state).count();
             var isChosen = state.word().equals(chosen);
@@ -172,7 +172,7 @@ record OverviewPage(
                 filters.add(new StateFilter(
                         Badge.of(state).tone(),
                         state.word(),
-                        String.format(Locale.ROOT, "%,d", count),
+                        Amounts.groupThousands(count),
                         link.withParam("state", state.word()).toString(),
                         isChosen));
             }

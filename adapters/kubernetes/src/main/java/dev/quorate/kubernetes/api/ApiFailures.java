@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -199,7 +199,7 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
     KubernetesException ofSilentKubelet(String node, Deadline until) {
         return new KubernetesException(
                 Kind.NODE_UNREACHABLE,
-                "the kubelet of the node " + CertificateChain.sanitizeName(node) + " does not answer Kubernetes within "
+                "the kubelet of the node " + TextEscaper.sanitizeName(node) + " does not answer Kubernetes within "
                         + Amounts.duration(until.total()),
                 CHECK_NODE);
     }

@@ -2,6 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -63,7 +64,7 @@ final class ApiServerTrust extends X509ExtendedTrustManager {
         } catch (CertificateException e) {
             throw new CertificateException(
                     "is from an unknown authority, or has expired (signed by "
-                            + CertificateChain.sanitizeName(shown.issuer()) + ", valid until " + shown.until() + ")",
+                            + TextEscaper.sanitizeName(shown.issuer()) + ", valid until " + shown.until() + ")",
                     e);
         }
         if (!shown.isFor(name)) {

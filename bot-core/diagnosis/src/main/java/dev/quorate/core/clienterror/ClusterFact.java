@@ -5,11 +5,11 @@ import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.load.ElectionHistory;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,7 +81,7 @@ enum ClusterFact implements ErrorFact {
                                 .map(tls -> "the client port's certificate is for "
                                         + (tls.shown().names().isEmpty()
                                                 ? "no name"
-                                                : Formats.sanitizeName(String.join(
+                                                : TextEscaper.sanitizeName(String.join(
                                                         ", ", tls.shown().names())))));
             case CERTIFICATE_ISSUER ->
                 perMember(
@@ -89,7 +89,7 @@ enum ClusterFact implements ErrorFact {
                         "a certificate",
                         member -> member.handshake()
                                 .map(tls -> "the client port's certificate was issued by "
-                                        + Formats.sanitizeName(tls.shown().issuer())));
+                                        + TextEscaper.sanitizeName(tls.shown().issuer())));
             case USERS -> List.of("I have not checked etcd's users and roles.");
         };
     }

@@ -3,9 +3,9 @@ package dev.quorate.core.detect;
 import dev.quorate.core.assessment.hosts.EtcdCommand;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Address;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -67,6 +67,8 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
         if (value == null) {
             return Optional.of("unset");
         }
-        return SettingValues.isSafeToShow(name, value) ? Optional.of(Formats.sanitizeName(value)) : Optional.empty();
+        return SettingValues.isSafeToShow(name, value)
+                ? Optional.of(TextEscaper.sanitizeName(value))
+                : Optional.empty();
     }
 }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.hosts.HostTimes;
 import dev.quorate.core.cluster.logs.FatalLine;
 import dev.quorate.core.cluster.logs.LogLine;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
@@ -13,6 +12,7 @@ import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,7 @@ record SetupChanges(ObservedMember member) {
         var found = finding.shownBy(describeChanges(files).stream().toList()).shownBy(differing);
         if (!files.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", check the last change to "
-                    + Formats.sanitizeName(files.getFirst().getKey()) + ", and revert it if it was a mistake."));
+                    + TextEscaper.sanitizeName(files.getFirst().getKey()) + ", and revert it if it was a mistake."));
         }
         if (!differing.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", correct what differs from "
@@ -94,7 +94,7 @@ record SetupChanges(ObservedMember member) {
                 hostTimes().booted().filter(lookbackStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
         var changed = files.stream()
                 .limit(MAX_FILES)
-                .map(file -> Formats.sanitizeName(file.getKey()) + " changed at " + Utc.day(file.getValue()));
+                .map(file -> TextEscaper.sanitizeName(file.getKey()) + " changed at " + Utc.day(file.getValue()));
         var clauses = Stream.concat(changed, booted.stream()).toList();
         var period = lastReadyAt()
                 .map(at -> "Since etcd was last ready, at " + Utc.day(at))

@@ -7,9 +7,10 @@ import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.detect.certificates.MemberCertificate;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.LostAddressCause;
+import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,7 +80,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                 .filter(name -> !own.comparableValue(name).equals(model.comparableValue(name)))
                 .filter(name -> theirs.stream()
                         .allMatch(other -> other.comparableValue(name).equals(model.comparableValue(name))))
-                .map(name -> Formats.sanitizeName(name) + describeValues(name, own, model))
+                .map(name -> TextEscaper.sanitizeName(name) + describeValues(name, own, model))
                 .toList();
         if (all.size() <= MAX_SETTINGS) {
             return all;
@@ -135,15 +136,15 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
         return member.unit()
                 .flatMap(HostView.UnitFacts::container)
                 .map(Container::image)
-                .map(Formats::sanitizeName);
+                .map(TextEscaper::sanitizeName);
     }
 
     private static Optional<String> findUser(ObservedMember member) {
-        return member.unit().map(unit -> unit.user().isEmpty() ? "root" : Formats.sanitizeName(unit.user()));
+        return member.unit().map(unit -> unit.user().isEmpty() ? "root" : TextEscaper.sanitizeName(unit.user()));
     }
 
     private static Optional<String> findIssuer(ObservedMember member, Role role) {
-        return MemberCertificate.findChain(member, role).map(chain -> Formats.sanitizeName(chain.issuer()));
+        return MemberCertificate.findChain(member, role).map(chain -> TextEscaper.sanitizeName(chain.issuer()));
     }
 
     private static Optional<String> findProgramSize(ObservedMember member) {
@@ -152,7 +153,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                 .flatMap(EtcdCommand::of)
                 .flatMap(command -> member.inspection()
                         .flatMap(inspection -> inspection.timeline().of(command.program())))
-                .map(file -> Formats.groupThousands(file.bytes()) + " bytes");
+                .map(file -> Amounts.groupThousands(file.bytes()) + " bytes");
     }
 
     private static ComparableSettings readSettings(ObservedMember member) {

@@ -3,9 +3,9 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.members.Address;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class HostResourcesText {
 
     private static String describeDisk(Address host, HostExam.FileSystem disk) {
         return "Disk of " + host + ": " + Amounts.bytes(disk.freeBytes()) + " of " + Amounts.bytes(disk.bytes())
-                + " free on " + Formats.sanitizeName(disk.mountPoint()) + (disk.readOnly() ? ", read-only." : ".");
+                + " free on " + TextEscaper.sanitizeName(disk.mountPoint()) + (disk.readOnly() ? ", read-only." : ".");
     }
 
     private static String describeMemory(Address host, HostExam.Memory memory, HostExam exam) {

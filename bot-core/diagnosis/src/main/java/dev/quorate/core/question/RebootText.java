@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.reboot.NodeRebootCheck;
 import dev.quorate.core.detect.reboot.RebootCode;
@@ -22,6 +21,7 @@ import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.OpenRun;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -256,7 +256,7 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
     }
 
     private static String mountPoint(HostExam.FileSystem disk) {
-        return Formats.sanitizeName(disk.mountPoint());
+        return TextEscaper.sanitizeName(disk.mountPoint());
     }
 
     private Address host() {

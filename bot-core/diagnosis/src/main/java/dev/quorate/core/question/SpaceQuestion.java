@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.keys.Usage;
 import dev.quorate.core.cluster.versions.Capability;
 import dev.quorate.core.detect.data.CompactionAdvice;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -113,7 +112,7 @@ record SpaceQuestion() implements Question {
             for (var one : limitPrefixes(usage.prefixes())) {
                 var live = Amounts.bytes(one.liveBytes());
                 rows.add(formatRow(
-                        live, Amounts.bytes(one.historyBytes()), Formats.groupThousands(one.keys()), one.name()));
+                        live, Amounts.bytes(one.historyBytes()), Amounts.groupThousands(one.keys()), one.name()));
             }
         }
         rows.addAll(hosts.rows());

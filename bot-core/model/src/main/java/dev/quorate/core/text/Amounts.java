@@ -82,4 +82,8 @@ public final class Amounts {
                 ? String.join("", words)
                 : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
     }
+
+    public static String groupThousands(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 /// Control, bidirectional and invisible characters become visible escapes; a tab becomes a space.
 public final class TextEscaper {
     private static final int MAX_LINE_CHARS = 4096;
+    private static final int MAX_NAME_CHARS = 80;
 
     private TextEscaper() {}
 
@@ -151,5 +152,11 @@ public final class TextEscaper {
             case 0x034f, 0x115f, 0x1160, 0x17b4, 0x17b5, 0x2800, 0x3164, 0xffa0 -> true;
             default -> (c >= 0x180b && c <= 0x180f) || (c >= 0xfe00 && c <= 0xfe0f) || (c >= 0xe0100 && c <= 0xe01ef);
         };
+    }
+
+    /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in a sentence.
+    public static String sanitizeName(String name) {
+        var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
+        return plain.length() > MAX_NAME_CHARS ? plain.substring(0, MAX_NAME_CHARS) + "..." : plain;
     }
 }

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 
 /// The pod etcd-1 as the owner of a host in a [Scene]. The pod and its claim have the same UID.
 public final class ScenePod {
+    public static final PodRepairFacts NO_REPAIR =
+            PodRepairFacts.of(Optional.empty(), Optional.empty(), false, List.of());
+
     private ScenePod() {}
 
     public static Optional<HostView.Owner> of(String uid, String image, PodFacts.State state, PodRepairFacts repair) {

@@ -5,7 +5,6 @@ import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
@@ -19,6 +18,7 @@ import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.question.UrgencyText;
 import dev.quorate.core.text.Amounts;
 import dev.quorate.core.text.Sha256;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.alert.AlertText;
 import dev.quorate.core.watch.polling.PollResult;
@@ -117,7 +117,7 @@ final class IncidentText {
         poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
             rows.add(Report.Row.text("I get no healthy answer from etcd on "
-                    + down.stream().map(Formats::sanitizeName).collect(Collectors.joining(", ")) + "."));
+                    + down.stream().map(TextEscaper::sanitizeName).collect(Collectors.joining(", ")) + "."));
         }
         rows.addAll(new UrgencyText(poll.seen(), poll.findings()).clientRows());
         rows.add(Report.Row.text("I am looking for the cause, and will post it here. You can also ask me:"));

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.endpoints.Vitals;
 import dev.quorate.core.cluster.snapshots.SnapshotLogin;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -15,6 +14,7 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,7 +52,7 @@ public final class BotLoginDetector implements Detector {
 
     private static Finding toFinding(Vitals.Denial denial, ObservedMember member) {
         var credentials = member.vitals().credentials();
-        var user = Formats.sanitizeName(credentials
+        var user = TextEscaper.sanitizeName(credentials
                 .user()
                 .or(() ->
                         credentials.identity().flatMap(own -> own.certificate().commonName()))

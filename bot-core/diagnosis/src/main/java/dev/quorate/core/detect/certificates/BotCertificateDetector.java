@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.cluster.certificates.Contact;
 import dev.quorate.core.cluster.certificates.Credentials;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -16,6 +15,7 @@ import dev.quorate.core.finding.Subject;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +122,7 @@ public final class BotCertificateDetector implements Detector {
                 handshakes.getFirst().dialed() + " asks for a client certificate"
                         + (wanted.isEmpty()
                                 ? "."
-                                : " from " + Formats.sanitizeName(String.join(" or ", wanted)) + "."));
+                                : " from " + TextEscaper.sanitizeName(String.join(" or ", wanted)) + "."));
         if (own.identity().isEmpty()) {
             return Optional.of(REFUSED.at(BOT, "etcd asks for a client certificate, but my configuration has none.")
                     .shownBy(asks)
@@ -149,8 +149,8 @@ public final class BotCertificateDetector implements Detector {
                         wanted.contains(ca.subject()) && ca.subject().equals(chain.issuer()) && !chain.isSignedBy(ca))
                 .isPresent();
         if (!named || namesake) {
-            return "It is from another CA, " + (namesake ? "also named " : "") + Formats.sanitizeName(chain.issuer())
-                    + ".";
+            return "It is from another CA, " + (namesake ? "also named " : "")
+                    + TextEscaper.sanitizeName(chain.issuer()) + ".";
         }
         return "It may be revoked or have a name that is not allowed, or etcd has not restarted since its CA was"
                 + " changed. etcd's log gives the reason after \"rejected connection\".";

@@ -5,10 +5,10 @@ import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.cluster.hosts.ClusterCertificates;
 import dev.quorate.core.cluster.hosts.HostExam.Role;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -157,7 +157,7 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
     }
 
     private static String printableSubject(CertificateChain certificate) {
-        return Formats.sanitizeName(certificate.subject());
+        return TextEscaper.sanitizeName(certificate.subject());
     }
 
     private static Stream<CertificateExpiry> listForBot(ClusterState seen) {

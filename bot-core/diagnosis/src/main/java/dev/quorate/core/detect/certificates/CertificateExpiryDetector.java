@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.cluster.hosts.Symptoms;
 import dev.quorate.core.cluster.hosts.TlsFiles;
 import dev.quorate.core.cluster.logs.LogPattern;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;
@@ -18,6 +17,7 @@ import dev.quorate.core.finding.Subject;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -189,7 +189,7 @@ public final class CertificateExpiryDetector implements Detector {
     private static Finding intermediateFinding(ObservedMember member, CertificateChain link) {
         var seen = member.seen();
         var isExpired = link.until().isBefore(seen.at());
-        var name = "On " + member.host() + ", the intermediate CA " + Formats.sanitizeName(link.subject());
+        var name = "On " + member.host() + ", the intermediate CA " + TextEscaper.sanitizeName(link.subject());
         return (isExpired ? EXPIRED : EXPIRING)
                 .on(member.host(), name + describeExpiry(link.until(), seen))
                 .as(isExpired ? Severity.WARNING : Severity.NOTE)

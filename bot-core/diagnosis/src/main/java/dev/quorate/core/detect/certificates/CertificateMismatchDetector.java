@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Code;
@@ -17,6 +16,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,7 @@ public final class CertificateMismatchDetector implements Detector {
         var names = used.facts().names().isEmpty()
                 ? "no address"
                 : KubernetesAccessDetector.spellOut(
-                        Formats.sanitizeName(String.join(", ", used.facts().names())), member.seen());
+                        TextEscaper.sanitizeName(String.join(", ", used.facts().names())), member.seen());
         var missing = KubernetesAccessDetector.spellOut(dialed, member.seen());
         return WRONG_NAMES
                 .on(member.host(), used.describeOn(member) + " is for " + names + " and not for " + missing + ".")

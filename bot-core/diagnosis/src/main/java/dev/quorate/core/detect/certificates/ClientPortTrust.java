@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.certificates.Contact;
 import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.cluster.hosts.HostExam.Role;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -13,6 +12,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.util.List;
 import java.util.Optional;
@@ -107,10 +107,10 @@ public final class ClientPortTrust {
         return Clue.read(
                 member.seen().at(),
                 tls.dialed() + " presents a certificate from "
-                        + Formats.sanitizeName(tls.shown().issuer()) + ". My file holds "
+                        + TextEscaper.sanitizeName(tls.shown().issuer()) + ". My file holds "
                         + (ca.subject().equals(tls.shown().issuer())
                                 ? "another CA of that name"
-                                : Formats.sanitizeName(ca.subject()))
+                                : TextEscaper.sanitizeName(ca.subject()))
                         + ", valid from " + Utc.day(ca.from()) + ".");
     }
 }

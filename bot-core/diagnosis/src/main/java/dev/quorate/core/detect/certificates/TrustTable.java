@@ -8,11 +8,11 @@ import dev.quorate.core.cluster.hosts.HostExam.Role;
 import dev.quorate.core.cluster.hosts.HostTimes;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,7 +196,7 @@ record TrustTable(List<Row> rows) {
                 .flatMap(other -> other.signersOf(row).stream())
                 .findFirst()
                 .map(this::name)
-                .orElse(Formats.sanitizeName(row.chain().orElseThrow().issuer()) + ", which is in no CA file");
+                .orElse(TextEscaper.sanitizeName(row.chain().orElseThrow().issuer()) + ", which is in no CA file");
         var inFile = row.onDisk().stream()
                 .map(ca -> name(ca) + (row.unread().contains(ca) ? " (not read by etcd)" : ""))
                 .toList();
@@ -205,6 +205,6 @@ record TrustTable(List<Row> rows) {
 
     /// A playbook gives a new CA the name of the old one, so the name alone does not tell them apart.
     private String name(CertificateChain ca) {
-        return Formats.sanitizeName(ca.subject()) + " of " + Utc.day(ca.from());
+        return TextEscaper.sanitizeName(ca.subject()) + " of " + Utc.day(ca.from());
     }
 }

@@ -3,9 +3,9 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.assessment.members.MemberDatabase;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.facts.AdvisedSetting;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostSettings;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.text.TextEscaper;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ public final class CompactionAdvice {
                     + " database fills again, raise " + settings.locate(QUOTA).describe() + " on every member.";
         }
         return findRetention(seen)
-                .map(kept -> "etcd compacts by itself, with a retention of " + Formats.sanitizeName(kept)
+                .map(kept -> "etcd compacts by itself, with a retention of " + TextEscaper.sanitizeName(kept)
                         + ". If the database fills again, lower "
                         + settings.locate(RETENTION).describe() + ", or raise the quota.")
                 .orElseGet(() -> (member.unit().isPresent() ? "" : "I cannot see whether auto-compaction is on. ")

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.detect.facts.AdvisedSetting;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -199,7 +198,7 @@ public final class QuotaDetector implements Detector {
         }
         var summary = never
                 ? "The key history was never compacted."
-                : "The key history was last compacted " + Formats.groupThousands(kept) + " revisions ago.";
+                : "The key history was last compacted " + Amounts.groupThousands(kept) + " revisions ago.";
         var advice = kubernetes
                 ? "kube-apiserver should compact every 5 minutes. Check that its"
                         + " --etcd-compaction-interval is not 0."
@@ -207,8 +206,8 @@ public final class QuotaDetector implements Detector {
         return Optional.of(UNCOMPACTED
                 .inCluster(summary)
                 .as(isUrgent ? Severity.WARNING : Severity.NOTE)
-                .shownBy(member.sampleEvidence("etcd keeps " + Formats.groupThousands(kept) + " revisions of "
-                        + Formats.groupThousands(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
+                .shownBy(member.sampleEvidence("etcd keeps " + Amounts.groupThousands(kept) + " revisions of "
+                        + Amounts.groupThousands(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
                 .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
                 .curedBy(new Cure.ByHand(advice)));
     }

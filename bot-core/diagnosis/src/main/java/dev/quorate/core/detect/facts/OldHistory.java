@@ -40,8 +40,8 @@ public record OldHistory(ObservedMember member, long revisions, long keys) {
     /// Only one revision of each key is current.
     private Finding explain(Finding slowStart) {
         return slowStart
-                .shownBy(member.sampleEvidence(member.host() + " keeps " + Formats.groupThousands(revisions)
-                        + " revisions of " + Formats.groupThousands(keys) + Amounts.plural(keys, " key.", " keys.")))
+                .shownBy(member.sampleEvidence(member.host() + " keeps " + Amounts.groupThousands(revisions)
+                        + " revisions of " + Amounts.groupThousands(keys) + Amounts.plural(keys, " key.", " keys.")))
                 .meaning(slowStart.meaning() + " etcd reads every revision when it starts, and at least "
                         + 100 * (revisions - keys) / revisions + "% of them are old history.")
                 .curedBy(new Cure.Command(

@@ -3,7 +3,6 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.hosts.BootFacts;
 import dev.quorate.core.cluster.hosts.MountAtBoot;
 import dev.quorate.core.cluster.hosts.MountAtBoot.Outcome;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -11,6 +10,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
     }
 
     private String describeOutcome() {
-        var disk = "the disk that etcd uses at " + Formats.sanitizeName(mount.mountPoint()) + ".";
+        var disk = "the disk that etcd uses at " + TextEscaper.sanitizeName(mount.mountPoint()) + ".";
         return isCertain() && entry().outcome() != Outcome.AMBIGUOUS
                 ? "A boot of " + host.address() + " would not mount " + disk
                 : "I cannot tell whether a boot of " + host.address() + " would mount " + disk;

@@ -3,12 +3,12 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.hosts.HostExam.DataPart;
 import dev.quorate.core.cluster.hosts.HostView;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -80,7 +80,7 @@ public record DiskUsage(ObservedHost host, HostExam.FileSystem disk) {
 
     /// `/var/lib/etcd is 80% full, with 190 MiB of 1.0 GiB free`.
     public String describeFill() {
-        return Formats.sanitizeName(disk.mountPoint()) + " is " + disk.usedPercent() + "% full, with "
+        return TextEscaper.sanitizeName(disk.mountPoint()) + " is " + disk.usedPercent() + "% full, with "
                 + Amounts.bytes(disk.freeBytes()) + " of " + Amounts.bytes(disk.bytes()) + " free";
     }
 

@@ -10,11 +10,11 @@ import dev.quorate.core.cluster.hosts.UnitUrls;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.members.Url;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ public record LoggedFaultCheck(ObservedHost host) {
                 .shownBy(finding.evidence())
                 .shownBy(filesChangedSince(line)
                         .limit(1)
-                        .map(path -> host.evidence(Formats.sanitizeName(path) + " has changed since then."))
+                        .map(path -> host.evidence(TextEscaper.sanitizeName(path) + " has changed since then."))
                         .toList())
                 .meaning("I cannot tell whether the problem still exists until etcd is started again. "
                         + finding.meaning())

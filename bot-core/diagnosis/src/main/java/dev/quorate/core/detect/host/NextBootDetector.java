@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 import dev.quorate.core.cluster.hosts.StaticPod;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -14,6 +13,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,7 +98,7 @@ public final class NextBootDetector implements Detector {
                         .on(
                                 at,
                                 "etcd's data on " + at + " is in memory, below "
-                                        + Formats.sanitizeName(disk.mountPoint()) + ". A reboot would erase it.")
+                                        + TextEscaper.sanitizeName(disk.mountPoint()) + ". A reboot would erase it.")
                         .curedBy(new Cure.ByHand("If the data matters, move it to a disk, one member at a time.")));
     }
 }

@@ -2,7 +2,6 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.logs.LogPattern;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -11,6 +10,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +44,7 @@ public final class PortOrLockCause implements HostCause {
 
     private static String describeHolder(ObservedHost host, String port) {
         var process = findPortHolder(host, port)
-                .map(found -> "process " + found.pid() + " (" + Formats.sanitizeName(found.program()) + ")");
+                .map(found -> "process " + found.pid() + " (" + TextEscaper.sanitizeName(found.program()) + ")");
         return process.orElse("another process") + " listens on port " + port;
     }
 

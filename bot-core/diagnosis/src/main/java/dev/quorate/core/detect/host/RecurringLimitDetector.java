@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.past.Past;
 import dev.quorate.core.detect.data.CompactionAdvice;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -147,8 +146,8 @@ public final class RecurringLimitDetector implements Detector {
                 .map(line -> new Limit(
                         line.line(),
                         "ran short of file descriptors",
-                        "It may open " + Formats.groupThousands(process.mostOpenFiles()) + ", and has "
-                                + Formats.groupThousands(process.openFiles()) + " open.",
+                        "It may open " + Amounts.groupThousands(process.mostOpenFiles()) + ", and has "
+                                + Amounts.groupThousands(process.openFiles()) + " open.",
                         OpenFilesDetector.cures(member)));
     }
 

@@ -3,10 +3,10 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.assessment.hosts.EtcdCommand;
 import dev.quorate.core.cluster.hosts.HostExam.DataPart;
 import dev.quorate.core.detect.facts.AdvisedSetting;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,7 +52,7 @@ record WalAdvice(ObservedHost host) {
         }
         return "etcd keeps every write in it until the next Raft snapshot, which it takes "
                 + snapshotCount()
-                        .map(count -> "after " + Formats.groupThousands(count) + " writes (snapshot-count).")
+                        .map(count -> "after " + Amounts.groupThousands(count) + " writes (snapshot-count).")
                         .orElse("as often as snapshot-count says.")
                 + " Compacting and defragmenting do not shrink it.";
     }

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.cluster.metrics.Metrics;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -15,6 +14,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ public final class BacklogDetector implements Detector {
                 .on(member.host(), member.host() + " applies writes more slowly than they arrive.")
                 .as(behind >= ETCD_BACKLOG_LIMIT ? Severity.CRITICAL : Severity.WARNING)
                 .shownBy(member.sampleEvidence(
-                        Formats.groupThousands(behind) + " committed entries wait to be applied."))
+                        Amounts.groupThousands(behind) + " committed entries wait to be applied."))
                 .meaning("Reads on this member are delayed. At a backlog of 5,000 entries, it answers \"too many"
                         + " requests\". No write is lost.")
                 .curedBy(new Cure.ByHand(
@@ -129,7 +129,7 @@ public final class BacklogDetector implements Detector {
         return Optional.of(FOLLOWER_LAG
                 .on(member.host(), summary)
                 .as(learner ? Severity.NOTE : Severity.WARNING)
-                .shownBy(member.sampleEvidence("It lacks at least " + Formats.groupThousands(behind) + " entries that "
+                .shownBy(member.sampleEvidence("It lacks at least " + Amounts.groupThousands(behind) + " entries that "
                         + leader.host() + " has."))
                 .meaning("Reads on this member are delayed or stale. If another member fails now, writes wait"
                         + " until this one has caught up.")

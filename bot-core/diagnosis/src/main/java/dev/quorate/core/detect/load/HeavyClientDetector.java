@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.metrics.Metric;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
@@ -15,6 +14,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,7 +103,7 @@ public final class HeavyClientDetector implements Detector {
         return Optional.of(MANY_LOGINS
                 .on(member.host(), "Clients log in to " + member.host() + " again and again.")
                 .shownBy(member.sampleEvidence(
-                        Formats.groupThousands(logins) + " logins in the last " + member.describeSampleSpan() + "."))
+                        Amounts.groupThousands(logins) + " logins in the last " + member.describeSampleSpan() + "."))
                 .meaning("etcd checks each password with bcrypt, which is slow on purpose: about 100 ms of CPU at the"
                         + " default cost. A client that logs in for each request waits that long each time.")
                 .curedBy(new Cure.ByHand(
@@ -161,9 +161,9 @@ public final class HeavyClientDetector implements Detector {
                 .limit(MIN_REPEATS)
                 .toList();
         var who = clients.isEmpty() ? "a client" : Amounts.list(clients);
-        var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + Formats.sanitizeName(last.prefix());
+        var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + TextEscaper.sanitizeName(last.prefix());
         var evidence = alike.size() + " such reads in the last " + ObservedMember.RECENT_LOG_WINDOW.toMinutes()
-                + " minutes. The last had " + Formats.groupThousands(last.keys()) + " keys and "
+                + " minutes. The last had " + Amounts.groupThousands(last.keys()) + " keys and "
                 + Amounts.bytes(last.bytes()) + ".";
         var cure = clients.isEmpty()
                 ? new Cure.ByHand(
@@ -214,7 +214,7 @@ public final class HeavyClientDetector implements Detector {
         var granted = member.increaseOf(Metric.LEASES_GRANTED);
         var grows = granted > 2 * member.increaseOf(Metric.LEASES_REVOKED);
         return Optional.of(LEASE_LEAK
-                .inCluster("Clients hold at least " + Formats.groupThousands(open) + " leases"
+                .inCluster("Clients hold at least " + Amounts.groupThousands(open) + " leases"
                         + (grows ? ", and the number grows." : "."))
                 .as(grows ? Severity.WARNING : Severity.NOTE)
                 .shownBy(member.sampleEvidence(
@@ -226,7 +226,7 @@ public final class HeavyClientDetector implements Detector {
     }
 
     private static String formatValue(ObservedMember member, Metric metric) {
-        return Formats.groupThousands(member.latestValue(metric).orElse(0L));
+        return Amounts.groupThousands(member.latestValue(metric).orElse(0L));
     }
 
     private static String socketListCommand(ObservedMember member, String flag) {

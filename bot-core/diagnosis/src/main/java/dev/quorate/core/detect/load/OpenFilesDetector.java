@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.metrics.Metric;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -13,6 +12,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,7 +48,7 @@ public final class OpenFilesDetector implements Detector {
                 .as(member.isAnswering() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(Clue.read(
                         member.seen().at(),
-                        Formats.groupThousands(open) + " of " + Formats.groupThousands(most) + " are open."))
+                        Amounts.groupThousands(open) + " of " + Amounts.groupThousands(most) + " are open."))
                 .shownBy(member.logEvidence(FILE_LIMIT_LINE))
                 .meaning("etcd keeps the last " + HostExam.EtcdProcess.RESERVED_FILES
                         + " for itself, so new clients hang before the limit is reached. Clients that are already"

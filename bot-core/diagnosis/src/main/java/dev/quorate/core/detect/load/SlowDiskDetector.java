@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.metrics.Histogram;
 import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.detect.facts.AdvisedSetting;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -114,8 +113,8 @@ public final class SlowDiskDetector implements Detector {
         return member.latenciesSinceStart(Metric.WAL_FSYNC)
                 .filter(all -> all.slowerThan(STALL_LATENCY) >= MIN_STALL_LINES
                         && (stalledNow || (!member.isServing() && 100 * all.slowerThan(STALL_LATENCY) >= all.count())))
-                .map(all -> Formats.groupThousands(all.slowerThan(STALL_LATENCY)) + " of "
-                        + Formats.groupThousands(all.count()) + " fsyncs since its start took over 1 s"
+                .map(all -> Amounts.groupThousands(all.slowerThan(STALL_LATENCY)) + " of "
+                        + Amounts.groupThousands(all.count()) + " fsyncs since its start took over 1 s"
                         + (stalledNow ? ", the last one just now." : "."));
     }
 

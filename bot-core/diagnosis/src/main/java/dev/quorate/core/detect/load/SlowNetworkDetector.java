@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.metrics.Histogram;
 import dev.quorate.core.cluster.metrics.Metric;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
@@ -129,8 +128,8 @@ public final class SlowNetworkDetector implements Detector {
         var counts = recent.map(times -> times.slowerThan(limit) > 0)
                 .orElseGet(() -> 2 * slow >= all.map(Histogram::count).orElse(0L));
         return slow >= 3 && counts
-                ? Optional.of(from.sampleEvidence(Formats.groupThousands(slow) + " of "
-                        + Formats.groupThousands(all.orElseThrow().count()) + " round trips from " + from.host()
+                ? Optional.of(from.sampleEvidence(Amounts.groupThousands(slow) + " of "
+                        + Amounts.groupThousands(all.orElseThrow().count()) + " round trips from " + from.host()
                         + " to "
                         + to.host() + " took over " + Amounts.duration(limit) + "."))
                 : Optional.empty();

@@ -16,7 +16,6 @@ import dev.quorate.core.cluster.pods.StatefulSetFacts;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
@@ -26,6 +25,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.PodWork;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -460,7 +460,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return set().owner()
                 .map(owner -> kubectl(
                         PodWork.LOOK,
-                        "The StatefulSet belongs to " + Formats.sanitizeName(owner) + ". Leave the repair to its"
+                        "The StatefulSet belongs to " + TextEscaper.sanitizeName(owner) + ". Leave the repair to its"
                                 + " operator, which would undo changes by hand. Read what it reports, and its manual:",
                         "get events --sort-by=.lastTimestamp"));
     }

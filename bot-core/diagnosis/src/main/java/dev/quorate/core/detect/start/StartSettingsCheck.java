@@ -13,13 +13,13 @@ import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.versions.DroppedFlags;
 import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.detect.facts.AdvisedSetting;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.SettingEdit;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
+import dev.quorate.core.text.TextEscaper;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -88,7 +88,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .findFirst()
                 .flatMap(flag -> problemFixedByEdit(
                         "etcd " + version + " is installed, which no longer has the flag --"
-                                + Formats.sanitizeName(flag),
+                                + TextEscaper.sanitizeName(flag),
                         RenamedFlag.of(flag)
                                 .map(renamed -> host.settings().locateFlag(flag).edit(renamed.adviseReplacement(unit)))
                                 .orElseGet(
@@ -153,7 +153,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return unit.setting(variable)
                 .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !isValid.test(value))
                 .flatMap(value -> problemFixedByEdit(
-                        "etcd refuses `" + Formats.sanitizeName(value) + "` for " + variable,
+                        "etcd refuses `" + TextEscaper.sanitizeName(value) + "` for " + variable,
                         host.settings().locate(SettingNames.toFlag(variable)).change(what)));
     }
 
@@ -196,8 +196,8 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .flatMap(url -> listeners().filter(other -> other.port() == url.port()))
                 .findFirst()
                 .flatMap(other -> problemFixedByEdit(
-                        "it would listen on port " + other.port() + ", which " + Formats.sanitizeName(other.program())
-                                + " holds",
+                        "it would listen on port " + other.port() + ", which "
+                                + TextEscaper.sanitizeName(other.program()) + " holds",
                         host.settings()
                                 .locateListenUrls(url -> url.port() == other.port())
                                 .change("choose another port for")));

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.cluster.logs.ParsedLine;
 import dev.quorate.core.cluster.members.Address;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.detect.load.SlowDiskDetector;
@@ -111,7 +110,7 @@ public final class RecentWarnings {
                     .map(Logged::at)
                     .max(Comparator.naturalOrder())
                     .orElseThrow();
-            var times = count() == 1 ? "once" : Formats.groupThousands(count()) + " times";
+            var times = count() == 1 ? "once" : Amounts.groupThousands(count()) + " times";
             return new Clue(
                     last,
                     times + " on " + Amounts.list(hosts) + describeCallers() + ": "

@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.logs.WarningLog;
 import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.cluster.past.Past;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.text.Amounts;
 import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ final class RisenCounters {
                     - earlier.map(counter.value()::applyAsLong).orElse(0L);
             if (gain >= counter.minPerHour() * hours) {
                 risen.add(member.sampleEvidence(member.host() + ", " + counter.words() + ": "
-                        + Formats.groupThousands(gain) + " since " + Utc.day(since)));
+                        + Amounts.groupThousands(gain) + " since " + Utc.day(since)));
             }
         }
         return risen;

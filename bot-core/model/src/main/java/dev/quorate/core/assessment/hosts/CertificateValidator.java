@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.hosts.TlsFiles.Use;
 import dev.quorate.core.cluster.hosts.UnitUrls;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -189,7 +190,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         return needed.stream()
                 .filter(name -> !chain.isFor(name))
                 .findFirst()
-                .flatMap(name -> faultOf(file.path(), "lacks the name " + CertificateChain.sanitizeName(name)));
+                .flatMap(name -> faultOf(file.path(), "lacks the name " + TextEscaper.sanitizeName(name)));
     }
 
     /// etcd takes the common name for the user, and `--peer-cert-allowed-cn` goes by it.
@@ -197,8 +198,8 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         if (old.commonName().equals(next.commonName())) {
             return Optional.empty();
         }
-        var oldName = CertificateChain.sanitizeName(old.commonName().orElse("-"));
-        var newName = CertificateChain.sanitizeName(next.commonName().orElse("-"));
+        var oldName = TextEscaper.sanitizeName(old.commonName().orElse("-"));
+        var newName = TextEscaper.sanitizeName(next.commonName().orElse("-"));
         return faultOf(path, "has the common name " + newName + " instead of " + oldName);
     }
 

@@ -28,7 +28,6 @@ public record CertificateChain(List<X509Certificate> all) {
     private static final String ANY_USAGE_OID = "2.5.29.37.0";
     private static final String SERVER_AUTH_OID = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
-    private static final int MAX_NAME_LENGTH = 80;
     private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)CN=([^,]+)");
     private static final Pattern PEM_BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
@@ -74,12 +73,6 @@ public record CertificateChain(List<X509Certificate> all) {
 
     public Optional<String> commonName() {
         return COMMON_NAME.matcher(subject()).results().findFirst().map(found -> found.group(1));
-    }
-
-    /// Makes a name that others have chosen fit to stand in a sentence.
-    public static String sanitizeName(String name) {
-        var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
-        return plain.length() > MAX_NAME_LENGTH ? plain.substring(0, MAX_NAME_LENGTH) + "..." : plain;
     }
 
     /// Tells these certificates from all others.

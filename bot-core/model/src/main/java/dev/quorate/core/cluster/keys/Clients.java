@@ -1,6 +1,6 @@
 package dev.quorate.core.cluster.keys;
 
-import dev.quorate.core.cluster.certificates.CertificateChain;
+import dev.quorate.core.text.TextEscaper;
 import java.util.List;
 
 /// The programs whose keys the bot has recognized in a cluster. Others may use the cluster too.
@@ -21,8 +21,8 @@ public record Clients(boolean kubernetes, List<PatroniScope> patroni, boolean ha
         public static final String DEFAULT_NAMESPACE = "/service";
 
         public PatroniScope {
-            name = CertificateChain.sanitizeName(name);
-            leader = CertificateChain.sanitizeName(leader);
+            name = TextEscaper.sanitizeName(name);
+            leader = TextEscaper.sanitizeName(leader);
         }
 
         public String toKey(String entry) {
@@ -30,7 +30,7 @@ public record Clients(boolean kubernetes, List<PatroniScope> patroni, boolean ha
         }
 
         public boolean isLedBy(String node) {
-            return leader.equals(CertificateChain.sanitizeName(node));
+            return leader.equals(TextEscaper.sanitizeName(node));
         }
     }
 

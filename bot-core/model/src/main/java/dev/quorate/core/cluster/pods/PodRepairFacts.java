@@ -22,8 +22,6 @@ public record PodRepairFacts(
     /// It names its registry, because CRI-O refuses a short name that could be in several.
     public static final String DEFAULT_HELPER_IMAGE = "docker.io/library/busybox:1.37";
 
-    public static final PodRepairFacts NONE = PodRepairFacts.of(Optional.empty(), Optional.empty(), false, List.of());
-
     /// The file with the Role that allows repairs.
     public static final String ROLE_FILE = "quorate-repair-role.yaml";
 

@@ -15,7 +15,6 @@ import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.Evidence;
 import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.cluster.pods.PodFacts;
-import dev.quorate.core.cluster.pods.PodRepairFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +65,7 @@ class CopiesTest {
     @Test
     void a_pod_that_has_run_since_before_the_last_write_is_of_the_same_cluster() {
         Function<Instant, Copies.Standing> besidePodsSince = since -> {
-            var pod = ScenePod.of("uid", "etcd", new PodFacts.Running(since), PodRepairFacts.NONE);
+            var pod = ScenePod.of("uid", "etcd", new PodFacts.Running(since), ScenePod.NO_REPAIR);
             return copies(cluster(700)
                             .host(1, host -> host.holds(298, 40, Shared.UNKNOWN))
                             .host(2, host -> host.owner = pod)

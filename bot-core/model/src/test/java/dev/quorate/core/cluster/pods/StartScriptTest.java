@@ -65,7 +65,7 @@ final class StartScriptTest {
                 List.of(),
                 List.of(),
                 PodStorage.UNKNOWN_PLACE);
-        var like = ((HostView.Pod) ScenePod.of("uid", "etcd", new PodFacts.Running(START), PodRepairFacts.NONE)
+        var like = ((HostView.Pod) ScenePod.of("uid", "etcd", new PodFacts.Running(START), ScenePod.NO_REPAIR)
                         .orElseThrow())
                 .facts();
         var pod = new PodFacts(
@@ -77,7 +77,7 @@ final class StartScriptTest {
                 like.claim(),
                 List.of(),
                 List.of(),
-                PodRepairFacts.NONE,
+                ScenePod.NO_REPAIR,
                 Optional.empty(),
                 List.of());
         return new StartScript(

@@ -4,11 +4,11 @@ import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.endpoints.Vitals;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.IncidentTopic;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.text.Amounts;
+import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ public final class AlertText {
 
     public static String joinNames(List<FiringAlert> alerts) {
         return alerts.stream()
-                .map(alert -> "`" + Formats.sanitizeName(alert.name()) + "`")
+                .map(alert -> "`" + TextEscaper.sanitizeName(alert.name()) + "`")
                 .distinct()
                 .sorted()
                 .limit(MAX_QUOTED)
