@@ -51,13 +51,14 @@ final class SshHostsTest {
     @TempDir
     private Path directory;
 
+    private final TestClock clock = new TestClock();
     private ScriptedHost host;
     private SshHosts hosts;
 
     @BeforeEach
     void a_host_and_our_way_to_it() throws IOException {
         host = new ScriptedHost(directory);
-        hosts = SshHostsFixture.create(host.settings(), new TestClock());
+        hosts = SshHostsFixture.create(host.settings(), clock);
     }
 
     @AfterEach
@@ -68,28 +69,48 @@ final class SshHostsTest {
 
     @Test
     void the_diagnostics_of_two_looks_that_overlap_take_one_command() {
-        host.behave(shell -> {
-            shell.say(Fixtures.text("look-running.out"));
-            shell.exit(0);
-        });
-        var views = List.of((HostView.Reached) look(), (HostView.Reached) look());
+        assertThat(countCommandsOfTwoDiagnoses(() -> {})).isEqualTo(1);
+    }
+
+    @Test
+    void a_later_look_does_not_get_diagnostics_that_began_before_it() {
+        assertThat(countCommandsOfTwoDiagnoses(() -> clock.pass(Duration.ofHours(1))))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void nobody_gets_diagnostics_that_began_before_an_action_ended() {
+        assertThat(countCommandsOfTwoDiagnoses(this::fenceAndLook)).isEqualTo(2);
+    }
+
+    /// The host answers only when both callers wait. `between` runs after the first has asked.
+    private int countCommandsOfTwoDiagnoses(Runnable between) {
         var commands = new AtomicInteger();
         var answering = new CountDownLatch(1);
         host.behave(shell -> {
-            commands.incrementAndGet();
-            Await.latch("both callers", answering);
+            if (shell.line().contains("# examine.sh")) {
+                commands.incrementAndGet();
+                Await.latch("both callers", answering);
+            } else {
+                shell.say(Fixtures.text("look-running.out"));
+            }
             shell.exit(0);
         });
-
-        var reads = views.stream()
-                .map(view -> new FutureTask<>(() -> hosts.readDiagnostics(view, Await.DEADLINE)))
-                .toList();
-        var callers = reads.stream().map(Thread::startVirtualThread).toList();
-        Await.until("two callers", () -> callers.stream().allMatch(one -> one.getState() == Thread.State.WAITING));
+        var first = startDiagnosis();
+        Await.until("the first command", () -> commands.get() == 1);
+        between.run();
+        var second = startDiagnosis();
         answering.countDown();
+        Stream.of(first, second).forEach(read -> Await.result("the diagnostics", read));
+        return commands.get();
+    }
 
-        reads.forEach(read -> assertThat(Await.result("the diagnostics", read)).isPresent());
-        assertThat(commands).hasValue(1);
+    private FutureTask<?> startDiagnosis() {
+        var view = (HostView.Reached) look();
+        var read = new FutureTask<>(() -> hosts.readDiagnostics(view, Await.DEADLINE));
+        var caller = Thread.startVirtualThread(read);
+        Await.until("a waiting caller", () -> caller.getState() == Thread.State.WAITING);
+        return read;
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.endpoints.EndpointView;
+import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Address;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +106,15 @@ final class StallAwareDeadlineTest {
         machine.holdsUp(ofSeconds(5), 1);
 
         assertThat(clusterPorts.hosts().readDiagnostics(host, ofSeconds(3)))
+                .hasValueSatisfying(exam -> assertThat(exam.unread()).isEmpty());
+    }
+
+    @Test
+    void a_pods_log_that_the_bot_was_too_slow_for_is_read_again() {
+        var pod = (HostView.Reached) cluster.observe(first.address(), Optional.empty(), FOR_EVER);
+        machine.holdsUp(ofSeconds(5), 1);
+
+        assertThat(new StallAwareHostPort(new OnlyLogs(machine), machine).readDiagnostics(pod, ofSeconds(3)))
                 .hasValueSatisfying(exam -> assertThat(exam.unread()).isEmpty());
     }
 
@@ -214,6 +225,15 @@ final class StallAwareDeadlineTest {
         public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
             var evidence = hosts.observe(host, focus, deadline).evidence();
             return new HostView.Unreached(host, evidence, HostView.Obstacle.TIMEOUT, "no answer", "Look.");
+        }
+    }
+
+    /// A pod has no other diagnostics than its log, so a late read lacks only that part.
+    private record OnlyLogs(HostPort hosts) implements ForwardingHosts {
+        @Override
+        public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+            return hosts.readDiagnostics(host, deadline)
+                    .map(exam -> exam.isUnread() ? exam.withUnread(Set.of(HostExam.Part.LOG)) : exam);
         }
     }
 

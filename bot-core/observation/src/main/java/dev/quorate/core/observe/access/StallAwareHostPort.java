@@ -39,10 +39,11 @@ public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPor
         };
     }
 
+    /// The log decides, because it is the first thing that is read of a host, and the only one of a pod.
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        Predicate<Optional<HostExam>> failed =
-                read -> read.filter(HostExam::isUnread).isPresent();
+        Predicate<Optional<HostExam>> failed = read ->
+                read.filter(exam -> exam.unread().contains(HostExam.Part.LOG)).isPresent();
         return new StallAwareDeadline(clock).read(deadline, within -> hosts.readDiagnostics(host, within), failed);
     }
 
