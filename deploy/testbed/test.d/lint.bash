@@ -32,13 +32,13 @@ lint_workflows() {
   fi
 }
 
-# ShellCheck takes the core that is idle while the first module compiles. Error Prone runs long enough to gain from
-# Java's second compiler.
+# ShellCheck takes the core that is idle while the first module compiles. Java's second compiler stays off: javac
+# loads Error Prone anew for each compilation, so most of what that compiler made would be thrown away.
 build_with_linters() {
   local linter code=0
   { ! command -v shellcheck >/dev/null || lint_all_scripts; } >"$logs/shellcheck" 2>&1 &
   linter=$!
-  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" stamped_build -Plint -fae clean verify || code=1
+  stamped_build -Plint -fae clean verify || code=1
   wait "$linter" || code=1
   cat "$logs/shellcheck"
   return "$code"
