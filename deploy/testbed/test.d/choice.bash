@@ -6,6 +6,8 @@ budget_seconds=900
 # Most pieces take four minutes or more, so without this the end of the budget would often stay unused.
 overrun_seconds=90
 latest_commits=20
+# A piece can take so many times its noted seconds: machines differ, and many of those times are estimates.
+slowest_factor=3
 
 # Prints the files that differ from this commit, or from the one before the latest commits. A shallow clone may lack
 # that one, and its oldest commit stands in.
@@ -60,11 +62,16 @@ rank_pieces() { # FILES
   done | sort --stable -k1,1n -k2,2nr | cut -d' ' -f3-
 }
 
+seconds_of() { own_rows "$1" takes | cut -d' ' -f1; } # PIECE
+
+# Succeeds if this piece, begun now, ends within so many seconds of the command's start, also on a slow machine.
+ends_in_time() { ((SECONDS + slowest_factor * $(seconds_of "$1") <= $2)); } # PIECE SECONDS
+
 # Prints "PIECE SECONDS REASON" for the most urgent pieces that fit into the budget.
 choose_pieces() { # [COMMIT]
   local piece reason seconds left=$budget_seconds
   while read -r piece reason; do
-    seconds=$(own_rows "$piece" takes | cut -d' ' -f1)
+    seconds=$(seconds_of "$piece")
     if ((seconds <= left + overrun_seconds)); then
       left=$((left - seconds))
       printf '%-22s %4d s  %s\n' "$piece" "$seconds" "$reason"

@@ -117,6 +117,40 @@ final class ChangedSuitesTest {
     }
 
     @Test
+    void a_piece_that_might_not_end_in_time_is_named_and_a_shorter_one_still_runs()
+            throws IOException, InterruptedException {
+        checkout.write("deploy/testbed/test.d/suites.txt", """
+            long   about  leads the choice
+            long   takes  600
+            long   first  detect/*
+            long   story  deploy/testbed/story long
+            short  about  follows
+            short  takes  100
+            short  story  deploy/testbed/story short
+            """);
+        checkout.program("deploy/testbed/story", "echo played $1");
+        checkout.write("detect/A.java", "");
+
+        assertThat(passes("changed", "--within=1700"))
+                .contains("played short", "LEFT OUT: long, for lack of time. To run one: deploy/test long")
+                .doesNotContain("played long");
+        assertThat(passes("changed", "--within=2700"))
+                .contains("played long", "played short")
+                .doesNotContain("LEFT OUT");
+        assertThat(passes("changed", "--within=-60"))
+                .contains("LEFT OUT: long short,")
+                .doesNotContain("played");
+    }
+
+    @Test
+    void a_time_that_is_no_number_is_refused() throws IOException, InterruptedException {
+        var ended = checkout.run("test", "changed", "--within=10m");
+
+        assertThat(ended.code()).isEqualTo(2);
+        assertThat(ended.said()).contains("--within takes a number of seconds, not '10m'.");
+    }
+
+    @Test
     void an_unknown_commit_is_refused() throws IOException, InterruptedException {
         var ended = checkout.run("test", "changed", "mian");
 

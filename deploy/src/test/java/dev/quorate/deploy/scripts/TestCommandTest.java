@@ -91,6 +91,22 @@ final class TestCommandTest {
         parts.forEach(part -> assertThat(ended.said()).containsOnlyOnce(part));
     }
 
+    @Test
+    void ci_begins_no_piece_that_could_outlast_it() throws IOException, InterruptedException {
+        checkout.copy("../.ci/run");
+        // Bash counts on from this value, so the run seems to have begun an hour ago.
+        checkout.program("late-ci", """
+            exec bash -c 'SECONDS=3600; source "$0"' "$(dirname "$0")/.ci/run"
+            """);
+
+        var ended = checkout.run("../late-ci");
+
+        assertThat(ended.code()).as(ended.said()).isZero();
+        assertThat(ended.said())
+                .contains("groups=lab & smoke", "LEFT OUT: random, for lack of time.")
+                .doesNotContain("groups=random");
+    }
+
     @ParameterizedTest
     @CsvSource({"mvn, -Plint", "shellcheck, --check-sourced", "actionlint, workflows", "mvn, -Phouse"})
     void an_early_failure_ends_ci_and_full_before_any_other_test(String program, String argument)
