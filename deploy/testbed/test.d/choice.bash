@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Chooses the pieces of suites.txt for `deploy/test changed`. The choice depends only on the checkout, so a developer
-# gets the same as CI.
+# gets the same as CI. On a slow machine, CI runs only some of them.
 
 budget_seconds=900
 # Most pieces take four minutes or more, so without this the end of the budget would often stay unused.
@@ -64,7 +64,8 @@ rank_pieces() { # FILES
 
 seconds_of() { own_rows "$1" takes | cut -d' ' -f1; } # PIECE
 
-# Succeeds if this piece, begun now, ends within so many seconds of the command's start, also on a slow machine.
+# Succeeds if this piece, begun now, is likely to end within so many seconds of the command's start. Its downloads are
+# not counted.
 ends_in_time() { ((SECONDS + slowest_factor * $(seconds_of "$1") <= $2)); } # PIECE SECONDS
 
 # Prints "PIECE SECONDS REASON" for the most urgent pieces that fit into the budget.
