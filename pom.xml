@@ -390,6 +390,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>com.carrotsearch</groupId>
+        <artifactId>hppc</artifactId>
+        <version>0.13.0</version>
+      </dependency>
+      <dependency>
         <groupId>com.github.davidmoten</groupId>
         <artifactId>aws-lightweight-client-java</artifactId>
         <version>0.1.24</version>
