@@ -3,10 +3,10 @@ package dev.quorate.deploy.ansible;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.deploy.yaml.PasteDamageCheck;
 import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -160,17 +160,15 @@ final class InventoryFiles {
         return files;
     }
 
-    /// Bytes that are not UTF-8 do no harm in a comment, and are refused in a value that is used.
     private static String readText(Path file) throws InventoryException {
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES) {
                 throw new InventoryException(file
                         + " is not a file, or is larger than 8 MiB. Name the inventory file that lists the hosts.");
             }
-            var bytes = Files.readAllBytes(file);
-            var wide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
-            return PasteDamageCheck.withoutByteOrderMark(
-                    new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
+            return WholeFile.readText(file, MAX_FILE_BYTES);
+        } catch (WholeFile.NotTextException e) {
+            throw new InventoryException(e.getMessage() + ". Save it as UTF-8.");
         } catch (IOException _) {
             throw new InventoryException(file + " cannot be read. Check its owner and mode, or use sudo.");
         }

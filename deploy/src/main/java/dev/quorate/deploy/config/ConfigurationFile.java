@@ -7,9 +7,6 @@ import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.deploy.yaml.YamlDefaults;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -28,7 +25,7 @@ import java.util.stream.Collectors;
 /// A file with mistakes ends in one `ConfigException` that has all of them.
 public final class ConfigurationFile {
     private static final int MAX_ERRORS = 50;
-    private static final int MAX_FILE_BYTES = 256 * 1024;
+    public static final int MAX_FILE_BYTES = 256 * 1024;
     private static final List<String> KEYS = List.of(
             "store",
             "store-password-file",
@@ -55,8 +52,7 @@ public final class ConfigurationFile {
 
     /// Reads `text` as if the file had it.
     public static Configuration parse(Path file, String text) {
-        return readPart(
-                file, () -> decodeUtf8(file, text.getBytes(StandardCharsets.UTF_8)), ConfigurationFile::readAll);
+        return readPart(file, () -> text, ConfigurationFile::readAll);
     }
 
     /// Reads only the store, so that commands that read the audit record work even if other sections are unfinished.
@@ -213,20 +209,13 @@ public final class ConfigurationFile {
         }
         WritePermissionCheck.check(file);
         try {
-            return decodeUtf8(file, WholeFile.read(file, MAX_FILE_BYTES));
+            return WholeFile.readText(file, MAX_FILE_BYTES);
+        } catch (WholeFile.NotTextException _) {
+            throw new ConfigException(file + ": is not UTF-8 text; save it as UTF-8");
         } catch (WholeFile.TooLargeException _) {
             throw new ConfigException(file + ": is larger than 256 KiB; name the configuration of Quorate");
         } catch (IOException e) {
             throw new ConfigException(file + ": cannot be read; check the disk and the file's owner");
-        }
-    }
-
-    private static String decodeUtf8(Path file, byte[] bytes) {
-        try {
-            var decoder = StandardCharsets.UTF_8.newDecoder();
-            return decoder.decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            throw new ConfigException(file + ": is not UTF-8 text; save it as UTF-8");
         }
     }
 

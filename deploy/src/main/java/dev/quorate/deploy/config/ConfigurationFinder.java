@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.deploy.yaml.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,8 @@ public record ConfigurationFinder(Path system, Path local, Consumer<Path> onLoca
         try {
             return Files.notExists(config, LinkOption.NOFOLLOW_LINKS)
                     || (Files.isRegularFile(config)
-                            && Files.readAllLines(config).stream()
+                            && WholeFile.readText(config, ConfigurationFile.MAX_FILE_BYTES)
+                                    .lines()
                                     .allMatch(line -> line.isBlank() || line.startsWith("#")));
         } catch (IOException _) {
             return false;

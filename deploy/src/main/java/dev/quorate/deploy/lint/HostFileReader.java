@@ -9,9 +9,6 @@ import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.yaml.PasteDamageCheck;
 import dev.quorate.deploy.yaml.ThirdPartyYamlReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,15 +27,13 @@ record HostFileReader(Path path) {
 
     ParsedHostFile read() {
         try {
-            if (Files.isRegularFile(path) && Files.size(path) > MAX_FILE_BYTES) {
-                return reportUnreadable("is larger than 1 MiB", "name a file that sets up etcd");
-            }
             return Files.isRegularFile(path)
-                    ? parse(PasteDamageCheck.withoutByteOrderMark(readText()))
+                    ? parse(WholeFile.readText(path, MAX_FILE_BYTES))
                     : reportUnreadable("there is no such file", "name a file");
-        } catch (CharacterCodingException e) {
-            return reportUnreadable(
-                    "is not UTF-8 text", "name a Container Linux Config, an Ignition file or a drop-in");
+        } catch (WholeFile.TooLargeException _) {
+            return reportUnreadable("is larger than 1 MiB", "name a file that sets up etcd");
+        } catch (WholeFile.NotTextException _) {
+            return reportUnreadable("is not UTF-8 text", "save it as UTF-8, or name a file that sets up etcd");
         } catch (IOException e) {
             return reportUnreadable("cannot be read", "look at its owner and mode");
         }
@@ -157,12 +152,6 @@ record HostFileReader(Path path) {
         return text.startsWith("/usr/lib/") || text.startsWith("/lib/")
                 ? UnitFile.Directory.VENDOR
                 : UnitFile.Directory.ETC;
-    }
-
-    private String readText() throws IOException {
-        var decoder = StandardCharsets.UTF_8.newDecoder();
-        return decoder.decode(ByteBuffer.wrap(WholeFile.read(path, MAX_FILE_BYTES)))
-                .toString();
     }
 
     private ParsedHostFile reportFlaw(PasteDamageCheck.Flaw flaw) {

@@ -7,7 +7,6 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.setup.ConfigurationEditor.Addition;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,11 +93,13 @@ public record ChatAdder(Path config, boolean packaged, Optional<String> cluster,
     private static String read(Path file) throws SetupException {
         try {
             if (Files.isRegularFile(file)) {
-                return new String(WholeFile.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8);
+                return WholeFile.readText(file, MAX_FILE_BYTES);
             }
             throw new SetupException(file + " is not a file.");
         } catch (WholeFile.TooLargeException _) {
             throw new SetupException(file + " is larger than 1 MiB. Name the right file.");
+        } catch (WholeFile.NotTextException e) {
+            throw new SetupException(e.getMessage() + ". Save it as UTF-8.");
         } catch (IOException _) {
             throw new SetupException("I cannot read " + file + ". Check that my user may read it.");
         }

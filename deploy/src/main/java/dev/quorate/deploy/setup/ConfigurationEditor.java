@@ -1,5 +1,6 @@
 package dev.quorate.deploy.setup;
 
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.deploy.yaml.YamlEditor;
@@ -82,7 +83,7 @@ public record ConfigurationEditor(Path config) {
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.SYNC,
                     LinkOption.NOFOLLOW_LINKS);
-            if (!Files.readString(file).equals(before)) {
+            if (!WholeFile.readText(file, ConfigurationFile.MAX_FILE_BYTES).equals(before)) {
                 return Optional.of("somebody else has just changed it");
             }
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

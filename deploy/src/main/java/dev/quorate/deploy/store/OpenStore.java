@@ -1,5 +1,6 @@
 package dev.quorate.deploy.store;
 
+import dev.quorate.core.network.WholeFile;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -17,7 +18,9 @@ import dev.quorate.store.file.SpoolFolder;
 import dev.quorate.store.file.StoreDisk;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -65,7 +68,7 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
     public static Optional<String> readSigningKey(StoreSettings store) {
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> StoreBackup.readKey(file);
-            case StoreSettings.Postgresql shared -> Optional.of(readSecret(shared.key()));
+            case StoreSettings.Postgresql shared -> Optional.of(readKey(shared.key()));
         };
     }
 
@@ -74,7 +77,7 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
         return switch (store) {
             case StoreSettings.Sqlite(var file) -> restore.restoreTo(file);
             case StoreSettings.Postgresql shared -> {
-                restore.restoreTo(shared.address(), readSecret(shared.password()), readSecret(shared.key()));
+                restore.restoreTo(shared.address(), readSecret(shared.password()), readKey(shared.key()));
                 yield Optional.empty();
             }
         };
@@ -96,14 +99,29 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
 
     static SharedSigningKey readSharedKey(StoreSettings.Postgresql store) {
         var marker = URLEncoder.encode(store.address().database(), StandardCharsets.UTF_8) + ".signed";
-        return new SharedSigningKey(readSecret(store.key()), store.folder().resolve(marker));
+        return new SharedSigningKey(readKey(store.key()), store.folder().resolve(marker));
+    }
+
+    /// A byte order mark stays part of the key, because the store is signed with it.
+    private static String readKey(SecretFile key) {
+        try {
+            return Files.readString(key.path()).strip();
+        } catch (IOException e) {
+            throw reportUnreadable(key, e);
+        }
     }
 
     static String readSecret(SecretFile secret) {
         try {
             return secret.read();
         } catch (IOException e) {
-            throw new StoreException("the file " + secret.path() + " of the store cannot be read", e);
+            throw reportUnreadable(secret, e);
         }
+    }
+
+    private static StoreException reportUnreadable(SecretFile file, IOException e) {
+        var isNoText = e instanceof WholeFile.NotTextException || e instanceof CharacterCodingException;
+        return new StoreException(
+                "the file " + file.path() + " of the store " + (isNoText ? "is not UTF-8 text" : "cannot be read"), e);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.deploy.wiring;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.config.ClusterSettings;
@@ -115,7 +116,7 @@ public record ClusterWiring(
             redaction.addSecrets(List.of(secret));
             return secret;
         } catch (IOException e) {
-            LOG.warn("the secret {} cannot be read any more", file.path());
+            LOG.warn("the secret {} cannot be read any more: {}", file.path(), IoErrorText.describe(e));
             return "";
         }
     }

@@ -15,10 +15,6 @@ public final class PasteDamageCheck {
     /// `instead` says what to write.
     public record Flaw(int line, String what, String instead) {}
 
-    public static String withoutByteOrderMark(String text) {
-        return text.startsWith("\ufeff") ? text.substring(1) : text;
-    }
-
     /// Finds a Markdown fence, or a no-break space where YAML needs a space. Either may parse with a wrong meaning.
     public static Optional<Flaw> findPasteFlaw(String text) {
         return findFirstMatch(text, CODE_FENCE, "a Markdown code fence", "remove the lines that begin with ```")

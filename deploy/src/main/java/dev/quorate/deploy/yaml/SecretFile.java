@@ -1,7 +1,7 @@
 package dev.quorate.deploy.yaml;
 
+import dev.quorate.core.network.WholeFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -36,13 +36,15 @@ public record SecretFile(Path path) {
 
     /// Returns the secret: the file's text without surrounding whitespace.
     public String read() throws IOException {
-        return Files.readString(path, StandardCharsets.UTF_8).strip();
+        return WholeFile.readText(path, MAX_BYTES).strip();
     }
 
     /// Converts the secret with `parser`. If that fails, the message names the file.
     public <T> T readAs(Function<String, T> parser) throws IOException {
         try {
             return parser.apply(read());
+        } catch (WholeFile.NotTextException e) {
+            throw e;
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException("the secret " + path + " cannot be read, or is empty", e);
         }

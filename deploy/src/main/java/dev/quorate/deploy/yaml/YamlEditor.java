@@ -30,14 +30,12 @@ public final class YamlEditor {
     /// - `section`: the keys that lead to it, in any letter case
     /// - `lines`: keys in block style, not indented, with any comments; or `- "item"`, to append it to a list
     public static Optional<String> add(String text, List<String> section, List<String> lines) {
-        var body = PasteDamageCheck.withoutByteOrderMark(text);
         try {
-            var expected = toValue(ConfigYamlParser.parse(NAME, body), section, String.join("\n", lines));
-            return new YamlEditor(body)
+            var expected = toValue(ConfigYamlParser.parse(NAME, text), section, String.join("\n", lines));
+            return new YamlEditor(text)
                     .insert(section, lines)
                     .filter(edited ->
-                            toValue(ConfigYamlParser.parse(NAME, edited)).equals(expected))
-                    .map(text.substring(0, text.length() - body.length())::concat);
+                            toValue(ConfigYamlParser.parse(NAME, edited)).equals(expected));
         } catch (IOException | ConfigException _) {
             return Optional.empty();
         }

@@ -31,7 +31,7 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
 
     /// The whole of a YAML text.
     public static YamlField root(Path file, String text, ConfigErrors configErrors) {
-        var node = ConfigYamlParser.parse(file.toString(), PasteDamageCheck.withoutByteOrderMark(text));
+        var node = ConfigYamlParser.parse(file.toString(), text);
         return new YamlField(file, "", 1, node, configErrors, false);
     }
 

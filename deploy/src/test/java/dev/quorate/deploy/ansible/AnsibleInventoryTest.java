@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,13 +60,18 @@ final class AnsibleInventoryTest {
                         """})
     void an_inventory_gives_the_hosts_of_etcd_however_it_was_saved(String text) throws IOException, InventoryException {
         var file = folder.resolve("hosts");
-        var windows = text.replace("\n", "\r\n");
-        for (var bytes : List.of(
-                text.getBytes(StandardCharsets.UTF_8),
-                ("\ufeff" + windows).getBytes(StandardCharsets.UTF_8),
-                ("\ufeff" + windows).getBytes(StandardCharsets.UTF_16LE))) {
-            assertThat(addresses(Files.write(file, bytes))).containsExactly("10.0.1.1", "db01", "db02");
+        for (var saved : List.of(text, "\ufeff" + text.replace("\n", "\r\n"))) {
+            assertThat(addresses(Files.writeString(file, saved))).containsExactly("10.0.1.1", "db01", "db02");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
+    void an_inventory_in_another_encoding_is_refused_with_its_name(String charset) throws IOException {
+        var text = charset.equals("UTF-16LE") ? "[etcd]\nn1" : "# Z\u00fcrich\n[etcd]\nn1";
+        var file = Files.write(folder.resolve("hosts"), text.getBytes(charset));
+
+        assertThatThrownBy(() -> addresses(file)).hasMessage(file + " is not UTF-8 text. Save it as UTF-8.");
     }
 
     static Stream<Arguments> refusals() {

@@ -42,9 +42,8 @@ final class YamlEditorTest {
     }
 
     @Test
-    void windows_line_ends_and_the_byte_order_mark_stay() {
-        assertThat(add("\ufeffpeople:\r\n  a: 1\r\nc: 2\r\n"))
-                .contains("\ufeffpeople:\r\n  a: 1\r\n  b: 2\r\nc: 2\r\n");
+    void windows_line_ends_stay() {
+        assertThat(add("people:\r\n  a: 1\r\nc: 2\r\n")).contains("people:\r\n  a: 1\r\n  b: 2\r\nc: 2\r\n");
     }
 
     @ParameterizedTest

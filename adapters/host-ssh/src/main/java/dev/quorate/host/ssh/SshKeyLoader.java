@@ -1,7 +1,7 @@
 package dev.quorate.host.ssh;
 
+import dev.quorate.core.network.WholeFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -17,6 +17,8 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
 /// Reads private keys. The files are read for each login, so they can change without a reload. Decrypting is slow on
 /// purpose, so it is done again only after a change.
 final class SshKeyLoader {
+    private static final int MAX_FILE_BYTES = 64 * 1024;
+
     /// Group read access is left to the configuration, because systemd hands over credentials as group-readable.
     private static final Set<PosixFilePermission> UNSAFE_PERMISSIONS =
             Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
@@ -70,7 +72,9 @@ final class SshKeyLoader {
             if (Files.getPosixFilePermissions(file).stream().anyMatch(UNSAFE_PERMISSIONS::contains)) {
                 throw new UnusableKeyException(what + " " + file + " can be read by others", "Run: chmod 0600 " + file);
             }
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return WholeFile.readText(file, MAX_FILE_BYTES);
+        } catch (WholeFile.NotTextException e) {
+            throw new UnusableKeyException(what + " " + e.getMessage(), "Save it as UTF-8.");
         } catch (IOException e) {
             throw new UnusableKeyException(
                     what + " " + file + " cannot be read", "Put it there, mode 0600, owned by the bot's user.");
