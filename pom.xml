@@ -349,6 +349,11 @@
       </dependency>
       <dependency>
         <groupId>com.hierynomus</groupId>
+        <artifactId>asn-one</artifactId>
+        <version>0.8.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.hierynomus</groupId>
         <artifactId>sshj</artifactId>
         <version>0.50.0</version>
         <exclusions>
