@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.settings.TypoSuggestions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -257,6 +258,6 @@ final class CommandRanker {
     private static boolean isSlip(String word, String known) {
         var hasOtherLetter = word.length() == known.length()
                 && word.chars().sum() != known.chars().sum();
-        return !hasOtherLetter && known.charAt(0) == word.charAt(0) && TypoMatcher.isTypo(word, known);
+        return !hasOtherLetter && known.charAt(0) == word.charAt(0) && TypoSuggestions.isTypo(word, known);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.settings.TypoSuggestions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,7 +216,7 @@ final class Synonyms {
         var near = TERM_BY_WORD.keySet().stream()
                 .filter(known -> known.length() >= MIN_TYPO_LENGTH
                         && known.charAt(0) == word.charAt(0)
-                        && TypoMatcher.isTypo(word, known))
+                        && TypoSuggestions.isTypo(word, known))
                 .map(TERM_BY_WORD::get)
                 .distinct()
                 .toList();

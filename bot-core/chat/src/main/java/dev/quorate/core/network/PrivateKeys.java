@@ -1,14 +1,23 @@
 package dev.quorate.core.network;
 
-import java.nio.ByteBuffer;
+import com.hierynomus.asn1.ASN1InputStream;
+import com.hierynomus.asn1.ASN1OutputStream;
+import com.hierynomus.asn1.ASN1ParseException;
+import com.hierynomus.asn1.encodingrules.der.DERDecoder;
+import com.hierynomus.asn1.encodingrules.der.DEREncoder;
+import com.hierynomus.asn1.types.constructed.ASN1Sequence;
+import com.hierynomus.asn1.types.primitive.ASN1Integer;
+import com.hierynomus.asn1.types.string.ASN1OctetString;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// Reads the private key of a client certificate. Java accepts only PKCS#8, but kubeadm and cfssl write PKCS#1 (`RSA
@@ -18,9 +27,6 @@ public final class PrivateKeys {
 
     private static final Pattern KEY_PEM =
             Pattern.compile("-----BEGIN (?:\\w+ )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
-    private static final byte[] DER_VERSION_ZERO = {2, 1, 0};
-    private static final int DER_OCTETS = 0x04;
-    private static final int DER_SEQUENCE = 0x30;
 
     private PrivateKeys() {}
 
@@ -32,9 +38,7 @@ public final class PrivateKeys {
         try {
             return factory.generatePrivate(new PKCS8EncodedKeySpec(bytes));
         } catch (InvalidKeySpecException _) {
-            var wrapped = encodeDer(
-                    DER_SEQUENCE, DER_VERSION_ZERO, readAlgorithmId(certificateKey), encodeDer(DER_OCTETS, bytes));
-            return factory.generatePrivate(new PKCS8EncodedKeySpec(wrapped));
+            return factory.generatePrivate(new PKCS8EncodedKeySpec(wrapInPkcs8(bytes, certificateKey)));
         }
     }
 
@@ -50,19 +54,16 @@ public final class PrivateKeys {
         }
     }
 
-    /// Returns the first element of the public key's sequence. It is under 128 bytes, so its length takes one byte.
-    private static byte[] readAlgorithmId(PublicKey key) {
-        var der = key.getEncoded();
-        var start = der[1] >= 0 ? 2 : 2 + (der[1] & 0x7f);
-        return Arrays.copyOfRange(der, start, start + 2 + der[start + 1]);
-    }
-
-    /// Always writes the length in two bytes, which Java accepts also for short values.
-    private static byte[] encodeDer(int tag, byte[]... parts) {
-        var length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        var out =
-                ByteBuffer.allocate(4 + length).put((byte) tag).put((byte) 0x82).putShort((short) length);
-        Arrays.stream(parts).forEach(out::put);
-        return out.array();
+    /// The algorithm identifier is the first element of the public key's sequence.
+    private static byte[] wrapInPkcs8(byte[] key, PublicKey certificateKey) throws InvalidKeySpecException {
+        var wrapped = new ByteArrayOutputStream();
+        try (var in = new ASN1InputStream(new DERDecoder(), certificateKey.getEncoded());
+                var out = new ASN1OutputStream(new DEREncoder(), wrapped)) {
+            ASN1Sequence publicKey = in.readObject();
+            out.writeObject(new ASN1Sequence(List.of(new ASN1Integer(0), publicKey.get(0), new ASN1OctetString(key))));
+        } catch (IOException | ASN1ParseException e) {
+            throw new InvalidKeySpecException("the certificate's key is not DER", e);
+        }
+        return wrapped.toByteArray();
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.settings;
 
 import java.util.Collection;
 import java.util.Optional;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /// Finds the name that was probably meant by one with a typo.
 public final class TypoSuggestions {
@@ -19,21 +20,13 @@ public final class TypoSuggestions {
         return FlagKind.of(flag).map(_ -> flag).or(() -> suggest(flag, FlagKind.listAllFlags()));
     }
 
-    /// Whether one letter is missing, extra or wrong, or two neighbors are swapped.
-    private static boolean isTypo(String one, String other) {
-        var shorter = Math.min(one.length(), other.length());
-        var head = 0;
-        while (head < shorter && one.charAt(head) == other.charAt(head)) {
-            head++;
-        }
-        var tail = 0;
-        while (head + tail < shorter
-                && one.charAt(one.length() - 1 - tail) == other.charAt(other.length() - 1 - tail)) {
-            tail++;
-        }
-        var left = one.substring(head, one.length() - tail);
-        var right = other.substring(head, other.length() - tail);
-        return (left.length() <= 1 && right.length() <= 1)
-                || (left.length() == 2 && right.contentEquals(new StringBuilder(left).reverse()));
+    /// Whether at most one letter is missing, extra or wrong, or two neighbors are swapped.
+    public static boolean isTypo(String one, String other) {
+        return Math.abs(one.length() - other.length()) <= 1 && countEdits(one, other) <= 1;
+    }
+
+    /// One of the two must be ASCII, because the library compares boxed characters by identity.
+    public static int countEdits(String one, String other) {
+        return new DamerauLevenshteinDistance().apply(one, other);
     }
 }
