@@ -1,5 +1,6 @@
 package dev.quorate.store;
 
+import com.google.common.base.Throwables;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.sqlite.NativeLibraryNotFoundException;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
@@ -80,13 +80,9 @@ public final class SqliteErrors {
 
     /// Returns SQLite's own exception if there is one, otherwise the innermost cause.
     private static Throwable findRootCause(Throwable fault) {
-        Throwable innermost = fault;
-        for (@Nullable Throwable next = fault; next != null; next = next.getCause()) {
-            if (next instanceof SQLiteException) {
-                return next;
-            }
-            innermost = next;
-        }
-        return innermost;
+        return Throwables.getCausalChain(fault).stream()
+                .filter(SQLiteException.class::isInstance)
+                .findFirst()
+                .orElseGet(() -> Throwables.getRootCause(fault));
     }
 }

@@ -3,14 +3,13 @@ package dev.quorate.deploy.setup;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.text.Sha256;
 import dev.quorate.host.ssh.SshAlgorithms;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -193,13 +192,8 @@ record OpenSsh(Map<String, String> environment) {
     }
 
     private static String fingerprint(String key) {
-        try {
-            var hash = MessageDigest.getInstance("SHA-256")
-                    .digest(Base64.getDecoder().decode(key));
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        var hash = Sha256.newDigest().digest(Base64.getDecoder().decode(key));
+        return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
     }
 
     /// Returns the lines of these known-hosts files that apply to the host, split into words. A hashed name and a

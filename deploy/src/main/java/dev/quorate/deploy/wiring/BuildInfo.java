@@ -1,12 +1,10 @@
 package dev.quorate.deploy.wiring;
 
+import dev.quorate.core.text.Sha256;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
@@ -41,15 +39,13 @@ public record BuildInfo(String version, String id) {
 
     private static String hashJars(List<Path> jars) {
         try {
-            var hash = MessageDigest.getInstance("SHA-256");
+            var hash = Sha256.newDigest();
             for (var jar : jars) {
                 hash.update(Files.readAllBytes(jar));
             }
-            return HexFormat.of().formatHex(hash.digest()).substring(0, HASH_DIGITS);
+            return Sha256.toHex(hash).substring(0, HASH_DIGITS);
         } catch (IOException e) {
             return "unreadable";
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.provision;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// An Ignition 2.0.0 configuration with one unit that is enabled and its drop-ins, laid out as the
@@ -47,18 +47,7 @@ final class IgnitionJson {
                 .stripTrailing();
     }
 
-    /// Escapes only what JSON requires (RFC 8259, section 7): `<` stays as it is.
     static String quoteJson(String text) {
-        return text.chars().mapToObj(IgnitionJson::escapeJson).collect(Collectors.joining("", "\"", "\""));
-    }
-
-    private static String escapeJson(int c) {
-        return switch (c) {
-            case '"' -> "\\\"";
-            case '\\' -> "\\\\";
-            case '\n' -> "\\n";
-            case '\t' -> "\\t";
-            default -> c < ' ' ? String.format(Locale.ROOT, "\\u%04x", c) : Character.toString(c);
-        };
+        return TextNode.valueOf(text).toString();
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import com.google.common.collect.EvictingQueue;
 import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.chat.MessageHandler;
 import dev.quorate.core.port.chat.People;
@@ -7,9 +8,8 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +25,7 @@ final class ClientConnection {
     private final ServerState server;
     private final MessageHandler handler;
     private final SendQueue sendQueue;
-    private final Deque<String> threadIds = new ArrayDeque<>();
+    private final Queue<String> threadIds = EvictingQueue.create(MAX_THREADS);
     private @Nullable Membership membership;
 
     /// The client's room and identity, known after its hello.
@@ -65,11 +65,9 @@ final class ClientConnection {
     }
 
     private synchronized String newThreadId() {
-        threadIds.addLast(server.newThreadId());
-        if (threadIds.size() > MAX_THREADS) {
-            threadIds.removeFirst();
-        }
-        return threadIds.getLast();
+        var id = server.newThreadId();
+        threadIds.add(id);
+        return id;
     }
 
     private void handleRequests(BoundedLineReader input) throws IOException {

@@ -1,5 +1,7 @@
 package dev.quorate.host.wal;
 
+import com.google.common.collect.Iterables;
+import com.google.common.io.ByteStreams;
 import dev.quorate.core.cluster.data.DatabaseEnd;
 import dev.quorate.core.cluster.data.LogEnd;
 import dev.quorate.core.cluster.data.LogEntry;
@@ -15,6 +17,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -182,9 +185,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     /// Returns a result only for a complete stream, because a truncated one would look like a torn log.
     private Optional<WalEnd.Result> readCompressedWal(InputStream compressed) throws IOException {
         try {
-            // Not closed, because that would close the channel's stream before the rest of it is read.
-            var sent = new BufferedInputStream(new GZIPInputStream(compressed, BUFFER_BYTES), BUFFER_BYTES);
-            var log = new ZeroPaddedStream(sent, trailingZeros);
+            var log = appendZeros(new GZIPInputStream(compressed, BUFFER_BYTES));
             var found = WalEnd.read(log, files, end -> commitBuilder = Optional.of(end), record -> {
                 entries.accept(record);
                 v2.accept(record);
@@ -196,5 +197,18 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
         } catch (EOFException | ZipException e) {
             return Optional.empty();
         }
+    }
+
+    /// Adds the unused end of the last file, which log-end.sh leaves out. If less arrives than the script has
+    /// announced, the log is too short even with it.
+    private InputStream appendZeros(InputStream log) throws IOException {
+        var sent = new BufferedInputStream(log, BUFFER_BYTES) {
+            // Leaves the channel's stream open, because the rest of it is still to be read.
+            @Override
+            public void close() {}
+        };
+        var block = com.google.common.io.ByteSource.wrap(new byte[BUFFER_BYTES]);
+        var zeros = com.google.common.io.ByteSource.concat(Iterables.cycle(block));
+        return new SequenceInputStream(sent, ByteStreams.limit(zeros.openStream(), trailingZeros));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.store.file;
 
+import com.google.common.io.MoreFiles;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
@@ -89,7 +90,9 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
         var file = folder.resolve(slice.file());
         try {
             return Files.isRegularFile(file) && Files.size(file) >= slice.end()
-                    ? Optional.of(new FileRangeStream(file, slice.begin(), slice.length()))
+                    ? Optional.of(MoreFiles.asByteSource(file)
+                            .slice(slice.begin(), slice.length())
+                            .openBufferedStream())
                     : Optional.empty();
         } catch (IOException e) {
             LOG.warn("the file {} cannot be read", file, e);

@@ -1,21 +1,17 @@
 package dev.quorate.store.table;
 
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /// Signs what bots write to a database, using HMAC-SHA256 and a key kept elsewhere. Somebody with write access but no
 /// key cannot write anything that a bot trusts. A reader without the key checks no signature.
 public final class RowSigner {
-    private static final String ALGORITHM = "HmacSHA256";
+    private final Optional<HashFunction> key;
 
-    private final Optional<SecretKeySpec> key;
-
-    private RowSigner(Optional<SecretKeySpec> key) {
+    private RowSigner(Optional<HashFunction> key) {
         this.key = key;
     }
 
@@ -24,7 +20,7 @@ public final class RowSigner {
     }
 
     public static RowSigner withKey(String secret) {
-        return new RowSigner(Optional.of(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM)));
+        return new RowSigner(Optional.of(Hashing.hmacSha256(secret.getBytes(StandardCharsets.UTF_8))));
     }
 
     boolean hasKey() {
@@ -33,7 +29,8 @@ public final class RowSigner {
 
     /// Returns the signature, or an empty string without a key. Rows of different kinds never share a signature.
     String sign(String kind, Object... fields) {
-        return key.map(secret -> HexFormat.of().formatHex(computeHmac(secret, joinFields(kind, fields))))
+        return key.map(hmac -> hmac.hashString(joinFields(kind, fields), StandardCharsets.UTF_8)
+                        .toString())
                 .orElse("");
     }
 
@@ -57,15 +54,5 @@ public final class RowSigner {
             text.append('\n').append(value.length()).append(':').append(value);
         }
         return text.toString();
-    }
-
-    private static byte[] computeHmac(SecretKeySpec key, String text) {
-        try {
-            var mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
-        }
     }
 }

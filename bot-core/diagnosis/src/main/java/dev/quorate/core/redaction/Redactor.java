@@ -1,17 +1,14 @@
 package dev.quorate.core.redaction;
 
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.text.TextEscaper;
 import java.nio.charset.StandardCharsets;
-import java.security.InvalidKeyException;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Collection;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /// Hides secrets in text from hosts and from etcd. Each is replaced with `[redacted:class:h4]`. The four
 /// digits come from a keyed hash whose key is lost when the process ends, so they show only whether two secrets are
@@ -23,13 +20,13 @@ public final class Redactor {
     private static final int LONGEST_QUOTE = 300;
     private static final int MAX_LINES = 3;
 
-    private final SecretKeySpec key;
+    private final HashFunction keyedHash;
     private volatile KnownSecretMatcher own = KnownSecretMatcher.NONE;
 
     public Redactor() {
         var random = new byte[32];
         new SecureRandom().nextBytes(random);
-        key = new SecretKeySpec(random, "HmacSHA256");
+        keyedHash = Hashing.hmacSha256(random);
     }
 
     /// Hides these secrets from now on: plain, in base64, in a URL and in JSON. Each line of a secret counts as
@@ -82,14 +79,8 @@ public final class Redactor {
     }
 
     String markerFor(String kind, String secret) {
-        try {
-            var mac = Mac.getInstance("HmacSHA256");
-            mac.init(key);
-            var hash = mac.doFinal(secret.getBytes(StandardCharsets.UTF_8));
-            return String.format(Locale.ROOT, "[redacted:%s:%02x%02x]", kind, hash[0], hash[1]);
-        } catch (NoSuchAlgorithmException | InvalidKeyException e) {
-            throw new IllegalStateException("every Java has HmacSHA256", e);
-        }
+        var hash = keyedHash.hashString(secret, StandardCharsets.UTF_8).toString();
+        return "[redacted:" + kind + ":" + hash.substring(0, 4) + "]";
     }
 
     /// Also finds secrets that are interrupted by color codes or invisible characters.

@@ -5,12 +5,10 @@ import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.IoErrorText;
 import dev.quorate.core.port.OffSiteStorage;
+import dev.quorate.core.text.Sha256;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -133,15 +131,13 @@ final class OffSiteVerifier {
 
     private String sha256(Snapshot copy, Cancellation cancel) throws IOException {
         try (var bytes = index.ports().storage().open(copy.fileName(), cancel)) {
-            var sum = MessageDigest.getInstance("SHA-256");
+            var sum = Sha256.newDigest();
             var buffer = new byte[BUFFER_BYTES];
             for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
                 cancel.throwIfCanceled();
                 sum.update(buffer, 0, count);
             }
-            return HexFormat.of().formatHex(sum.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
+            return Sha256.toHex(sum);
         }
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorate.chat.console.client;
 
+import com.google.common.collect.EvictingQueue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 
 /// Tracks a script's command: follows its thread and every run mentioned there, and decides when the command is
@@ -23,7 +25,7 @@ final class CommandTracker {
     private final String thread;
     private final boolean noWait;
     private final Set<String> followedRuns = new HashSet<>();
-    private final List<ChatLine> otherThreadLines = new ArrayList<>();
+    private final Queue<ChatLine> otherThreadLines = EvictingQueue.create(MAX_OTHER_LINES);
     private boolean isRequester;
     private String voter = "";
     private CommandState commandState = new Unfinished();
@@ -55,9 +57,6 @@ final class CommandTracker {
             return shown;
         }
         otherThreadLines.add(line);
-        if (otherThreadLines.size() > MAX_OTHER_LINES) {
-            otherThreadLines.removeFirst();
-        }
         return List.of();
     }
 

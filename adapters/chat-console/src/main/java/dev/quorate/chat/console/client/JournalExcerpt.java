@@ -1,11 +1,11 @@
 package dev.quorate.chat.console.client;
 
+import com.google.common.collect.EvictingQueue;
 import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.run.OutputGapMarker;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 
 /// Picks the few lines of the hosts' journals that a terminal shows during one step. A terminal cannot edit a message
@@ -18,7 +18,7 @@ final class JournalExcerpt {
 
     private final Set<String> milestones = new HashSet<>();
     private final Set<String> faults = new HashSet<>();
-    private final Deque<ChatLine> lastHidden = new ArrayDeque<>();
+    private final Queue<ChatLine> lastHidden = EvictingQueue.create(MAX_LAST_LINES);
 
     /// Takes the step's next line, and returns whether to show it now. Of similar lines only the first is shown.
     boolean accept(ChatLine line) {
@@ -30,10 +30,7 @@ final class JournalExcerpt {
                 && shown.add(line.text("host") + " " + HostOutputLayout.similarityKey(text))) {
             return true;
         }
-        lastHidden.addLast(line);
-        if (lastHidden.size() > MAX_LAST_LINES) {
-            lastHidden.removeFirst();
-        }
+        lastHidden.add(line);
         return false;
     }
 

@@ -104,7 +104,7 @@ final class MultipartUpload {
                 at++;
                 lineEnd = next == '\n' ? at : lineEnd;
             }
-            parts.add(numberedPart(parts.size(), name, begin, at));
+            parts.add(numberedPart(parts.size(), name, begin, from.length()));
         }
         return List.copyOf(parts);
     }

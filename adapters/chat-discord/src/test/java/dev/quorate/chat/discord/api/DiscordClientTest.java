@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.ByteSource;
 import dev.quorate.chat.discord.cards.DiscordRenderer;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
@@ -392,17 +393,14 @@ final class DiscordClientTest {
     @Test
     void a_large_file_is_never_in_memory_as_a_whole() {
         var most = new AtomicInteger();
-        var body = new FileBody() {
+        var length = 20L * 1024 * 1024;
+        var lines = new ByteSource() {
             @Override
-            public long length() {
-                return 20L * 1024 * 1024;
-            }
-
-            @Override
-            public InputStream open() {
-                return new Lines(length(), most);
+            public InputStream openStream() {
+                return new Lines(length, most);
             }
         };
+        var body = new FileBody(lines, length);
         assertThat(chatClient.upload(upload(Optional.empty(), "Journal"), body)).isInstanceOf(Result.Done.class);
         assertThat(most.get()).isPositive().isLessThanOrEqualTo(64 * 1024);
     }

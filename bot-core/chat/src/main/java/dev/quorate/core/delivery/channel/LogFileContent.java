@@ -1,19 +1,15 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.delivery.chat.ConcatenatedBody;
+import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.Slice;
 import dev.quorate.core.text.TextEscaper;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -41,7 +37,7 @@ final class LogFileContent {
         this.spool = spool;
         var parts = new ArrayList<FileBody>();
         pieces.forEach(piece -> add(piece, parts));
-        body = new ConcatenatedBody(parts);
+        body = FileBody.concat(parts);
         if (body.length() > remaining - MARGIN_BYTES) {
             body = cutOutMiddle(body, chat, (remaining - MARGIN_BYTES) / 2);
         }
@@ -57,8 +53,8 @@ final class LogFileContent {
     }
 
     String sha256() {
-        try (var stream = body.open()) {
-            return sha256(stream);
+        try {
+            return sha256(body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -79,7 +75,7 @@ final class LogFileContent {
     private void add(Slice slice, List<FileBody> parts) {
         if (slice.lines() > 0 && isUnchanged(slice)) {
             slices.add(slice);
-            parts.add(new SpooledBody(spool, slice));
+            parts.add(toBody(slice));
         } else if (slice.lines() > 0) {
             parts.add(commentLine(slice.lines() + " lines are not here: they are in the file " + slice.file()
                     + " in the folder host-logs of the bot that received them, or were removed there"));
@@ -102,23 +98,21 @@ final class LogFileContent {
     }
 
     private boolean isUnchanged(Slice slice) {
-        try (var stream = spool.open(slice).orElse(null)) {
-            return stream != null && sha256(stream).equals(slice.sha256());
+        try {
+            return sha256(toBody(slice)).equals(slice.sha256());
         } catch (IOException e) {
             return false;
         }
     }
 
-    private record SpooledBody(HostOutputSpool spool, Slice slice) implements FileBody {
-        @Override
-        public long length() {
-            return slice.length();
-        }
-
-        @Override
-        public InputStream open() throws IOException {
-            return spool.open(slice).orElseThrow(() -> new IOException("the file " + slice.file() + " is gone"));
-        }
+    private FileBody toBody(Slice slice) {
+        var bytes = new ByteSource() {
+            @Override
+            public InputStream openStream() throws IOException {
+                return spool.open(slice).orElseThrow(() -> new IOException("the file " + slice.file() + " is gone"));
+            }
+        };
+        return new FileBody(bytes, slice.length());
     }
 
     /// Keeps the first and the last lines, about `half` bytes of each.
@@ -126,17 +120,15 @@ final class LogFileContent {
         try {
             var head = lineEnd(whole, half);
             var tail = lineEnd(whole, whole.length() - half);
-            var between = new ConcatenatedBody.ByteRange(whole, head, tail);
+            var between = whole.slice(head, tail);
             var files = String.join(
                     ", ", new TreeSet<>(slices.stream().map(Slice::file).toList()));
             var sentence = countLines(between) + " lines are left out here, because " + chat
                     + " limits the size of files; they are in "
                     + (files.isEmpty() ? "the record" : files + " in the folder host-logs of the bot")
-                    + ", and have the SHA-256 " + sha256(between.open());
-            return ConcatenatedBody.of(
-                    new ConcatenatedBody.ByteRange(whole, 0, head),
-                    commentLine(sentence),
-                    new ConcatenatedBody.ByteRange(whole, tail, whole.length()));
+                    + ", and have the SHA-256 " + sha256(between);
+            return FileBody.concat(
+                    List.of(whole.slice(0, head), commentLine(sentence), whole.slice(tail, whole.length())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -144,7 +136,7 @@ final class LogFileContent {
 
     /// Returns the end of the line that contains this byte.
     private static long lineEnd(FileBody body, long at) throws IOException {
-        try (var stream = new ConcatenatedBody.ByteRange(body, at, body.length()).open()) {
+        try (var stream = body.slice(at, body.length()).open()) {
             var end = at;
             for (var b = stream.read(); b >= 0; b = stream.read()) {
                 end++;
@@ -169,13 +161,7 @@ final class LogFileContent {
         }
     }
 
-    private static String sha256(InputStream stream) throws IOException {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            stream.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+    private static String sha256(FileBody body) throws IOException {
+        return body.bytes().hash(Hashing.sha256()).toString();
     }
 }

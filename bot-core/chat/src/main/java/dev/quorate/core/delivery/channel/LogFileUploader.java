@@ -3,7 +3,6 @@ package dev.quorate.core.delivery.channel;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatClient.Upload;
 import dev.quorate.core.delivery.chat.ChatRenderer;
-import dev.quorate.core.delivery.chat.ConcatenatedBody;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
@@ -43,7 +42,7 @@ final class LogFileUploader<M> {
 
         FileBody body() {
             var written = FileBody.of(document.text());
-            return text.<FileBody>map(lines -> ConcatenatedBody.of(lines.body(), written))
+            return text.map(lines -> FileBody.concat(List.of(lines.body(), written)))
                     .orElse(written);
         }
 
