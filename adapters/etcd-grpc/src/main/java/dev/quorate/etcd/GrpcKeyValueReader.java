@@ -21,6 +21,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -174,7 +175,7 @@ class GrpcKeyValueReader implements KeyValueReader {
                 stored.getCreateRevision(),
                 stored.getModRevision(),
                 stored.getVersion(),
-                stored.getValue().asReadOnlyByteBuffer(),
+                ByteBuffer.wrap(stored.getValue().toByteArray()),
                 stored.getLease());
     }
 

@@ -8,15 +8,13 @@ import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.SnapshotInspector;
-import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.KeyChange;
 import dev.quorate.core.testing.SettableClock;
 import dev.quorate.core.text.Sha256;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,19 +63,19 @@ final class LocalChangeReplayerTest {
 
         private static KeyChange toChange(long count) {
             var key = count % KEYS;
-            var stored = new ByteArrayOutputStream();
-            ProtobufFields.writeBytes(stored, 1, ("/key/" + key).getBytes(StandardCharsets.UTF_8));
-            ProtobufFields.writeNumber(stored, 2, key + 3);
-            ProtobufFields.writeNumber(stored, 3, count + 3);
-            ProtobufFields.writeNumber(stored, 4, count / KEYS + 1);
-            ProtobufFields.writeBytes(
-                    stored,
-                    5,
-                    ("value " + count + " ".repeat(key % 1000 == 0 ? 70_000 : 100)).getBytes(StandardCharsets.UTF_8));
+            var stored = new ProtobufBuilder()
+                    .addBytes(1, ("/key/" + key).getBytes(StandardCharsets.UTF_8))
+                    .addNumber(2, key + 3)
+                    .addNumber(3, count + 3)
+                    .addNumber(4, count / KEYS + 1)
+                    .addBytes(
+                            5,
+                            ("value " + count + " ".repeat(key % 1000 == 0 ? 70_000 : 100))
+                                    .getBytes(StandardCharsets.UTF_8));
             if (key == 1 || key == 2) {
-                ProtobufFields.writeNumber(stored, 6, key);
+                stored.addNumber(6, key);
             }
-            return new KeyChange(3 + count, false, true, ByteBuffer.wrap(stored.toByteArray()));
+            return new KeyChange(3 + count, false, true, stored.toByteBuffer());
         }
 
         @Override

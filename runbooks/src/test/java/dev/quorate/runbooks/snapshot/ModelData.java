@@ -3,12 +3,10 @@ package dev.quorate.runbooks.snapshot;
 import dev.quorate.core.cluster.data.DataHash;
 import dev.quorate.core.cluster.keys.KeyCount;
 import dev.quorate.core.keyvalue.KeyValueFields;
-import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.KeyChange;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,23 +81,16 @@ public final class ModelData {
         var made = new ArrayList<KeyChange>();
         for (var name : names) {
             var value = values.apply(name);
-            var stored = new ByteArrayOutputStream();
-            ProtobufFields.writeBytes(stored, 1, name.getBytes(StandardCharsets.UTF_8));
+            var stored = new ProtobufBuilder().addBytes(1, name.getBytes(StandardCharsets.UTF_8));
             if (value.isPresent()) {
                 var before = find(name);
-                ProtobufFields.writeNumber(
-                        stored, 2, before.map(KeyValueFields::createRevision).orElse(revision + 1));
-                ProtobufFields.writeNumber(stored, 3, revision + 1);
-                ProtobufFields.writeNumber(
-                        stored, 4, before.map(KeyValueFields::version).orElse(0L) + 1);
-                ProtobufFields.writeBytes(stored, 5, value.get().getBytes(StandardCharsets.UTF_8));
-                ProtobufFields.writeNumber(stored, 6, name.startsWith(LEASED) ? revision : 0);
+                stored.addNumber(2, before.map(KeyValueFields::createRevision).orElse(revision + 1));
+                stored.addNumber(3, revision + 1);
+                stored.addNumber(4, before.map(KeyValueFields::version).orElse(0L) + 1);
+                stored.addBytes(5, value.get().getBytes(StandardCharsets.UTF_8));
+                stored.addNumber(6, name.startsWith(LEASED) ? revision : 0);
             }
-            made.add(new KeyChange(
-                    revision + 1,
-                    value.isEmpty(),
-                    name.equals(names.getLast()),
-                    ByteBuffer.wrap(stored.toByteArray())));
+            made.add(new KeyChange(revision + 1, value.isEmpty(), name.equals(names.getLast()), stored.toByteBuffer()));
         }
         return successors.computeIfAbsent(made, _ -> new ModelData(this, revision + 1, made));
     }

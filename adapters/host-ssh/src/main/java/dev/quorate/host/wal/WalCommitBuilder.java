@@ -1,6 +1,7 @@
 package dev.quorate.host.wal;
 
 import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.text.Sha256;
 import dev.quorate.host.script.HostScript;
@@ -24,13 +25,13 @@ public record WalCommitBuilder(
     /// Returns the tail with one more entry, in which the learner promotes itself. etcd cannot start a learner alone.
     /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`, where the type 0 adds a voter.
     WalCommitBuilder withPromotion(MemberId learner) {
-        var change = new ByteArrayOutputStream();
-        ProtobufFields.writeNumber(change, 2, 0);
-        ProtobufFields.writeNumber(change, 3, learner.value());
         var context = "{\"id\":" + Long.toUnsignedString(learner.value()) + ",\"isPromote\":true}";
-        ProtobufFields.writeBytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
-        var entry = new ProtobufFields(
-                Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, ByteBuffer.wrap(change.toByteArray())));
+        var change = new ProtobufBuilder()
+                .addNumber(2, 0)
+                .addNumber(3, learner.value())
+                .addBytes(4, context.getBytes(StandardCharsets.US_ASCII));
+        var entry =
+                new ProtobufFields(Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, change.toByteBuffer()));
         var entries = Stream.concat(rewritten.stream(), Stream.of(entry)).toList();
         return new WalCommitBuilder(file, position, log, entries);
     }
@@ -57,35 +58,33 @@ public record WalCommitBuilder(
     /// Appends `walpb.Record{type=1, crc=2, data=3}`, and returns the checksum of the log up to it.
     private int appendRecord(ByteArrayOutputStream records, long type, byte[] data, int previousCrc) {
         var checksum = ResumableCrc32c.update(previousCrc, ByteBuffer.wrap(data));
-        var record = new ByteArrayOutputStream();
-        ProtobufFields.writeNumber(record, 1, type);
-        ProtobufFields.writeNumber(record, 2, Integer.toUnsignedLong(checksum));
-        ProtobufFields.writeBytes(record, 3, data);
+        var record = new ProtobufBuilder()
+                .addNumber(1, type)
+                .addNumber(2, Integer.toUnsignedLong(checksum))
+                .addBytes(3, data);
         records.writeBytes(addFrame(record.toByteArray()));
         return checksum;
     }
 
     /// `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`.
     private static byte[] encodeEntry(ProtobufFields fields) {
-        var entry = new ByteArrayOutputStream();
-        for (var field = 1; field <= 3; field++) {
-            ProtobufFields.writeNumber(entry, field, fields.number(field));
-        }
-        var data = new byte[fields.bytes(4).remaining()];
-        fields.bytes(4).duplicate().get(data);
-        ProtobufFields.writeBytes(entry, 4, data);
-        return entry.toByteArray();
+        return new ProtobufBuilder()
+                .addNumber(1, fields.number(1))
+                .addNumber(2, fields.number(2))
+                .addNumber(3, fields.number(3))
+                .addBytes(4, fields.bytes(4))
+                .toByteArray();
     }
 
     /// `raftpb.HardState{term=1, vote=2, commit=3}`.
     private byte[] encodeHardState() {
-        var state = new ByteArrayOutputStream();
-        // A crash may have happened between writing a new term's entries and writing its state.
-        ProtobufFields.writeNumber(state, 1, Math.max(log.seenTerm(), log.term()));
-        ProtobufFields.writeNumber(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
         var last = rewritten.isEmpty() ? log.index() : rewritten.getLast().number(3);
-        ProtobufFields.writeNumber(state, 3, Math.max(last, log.commit()));
-        return state.toByteArray();
+        // A crash may have happened between writing a new term's entries and writing its state.
+        return new ProtobufBuilder()
+                .addNumber(1, Math.max(log.seenTerm(), log.term()))
+                .addNumber(2, log.seenTerm() < log.term() ? 0 : log.vote())
+                .addNumber(3, Math.max(last, log.commit()))
+                .toByteArray();
     }
 
     /// The length comes first. Its highest byte counts the zeros that pad the record to eight bytes.

@@ -3,8 +3,8 @@ package dev.quorate.host.wal;
 import dev.quorate.core.cluster.data.WalIdentity;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.keyvalue.ProtobufFields;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
@@ -37,9 +37,9 @@ public final class WalHeader {
 
     /// Returns the metadata record with the member and cluster IDs, in hex, as etcd writes it.
     public static String encodeMetadata(WalIdentity identity) {
-        var message = new ByteArrayOutputStream();
-        ProtobufFields.writeNumber(message, 1, identity.member().value());
-        ProtobufFields.writeNumber(message, 2, identity.cluster().value());
+        var message = new ProtobufBuilder()
+                .addNumber(1, identity.member().value())
+                .addNumber(2, identity.cluster().value());
         return HexFormat.of().formatHex(message.toByteArray());
     }
 

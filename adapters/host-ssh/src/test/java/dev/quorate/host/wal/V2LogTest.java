@@ -9,14 +9,13 @@ import dev.quorate.contract.V2Client;
 import dev.quorate.core.cluster.data.DataPresence;
 import dev.quorate.core.cluster.data.LogEntry;
 import dev.quorate.core.cluster.data.V2Writes;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.ScriptResult;
 import dev.quorate.host.WalWriter;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptCommand;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,15 +97,14 @@ final class V2LogTest {
     /// Leaves the member like a follower that has an entry, and does not know yet that it is committed.
     /// `etcdserverpb.Request{ID=1, Method=2, Path=3, Val=4}`.
     private static void appendUncommittedWrite(RealCluster cluster) throws Exception {
-        var request = new ByteArrayOutputStream();
-        ProtobufFields.writeNumber(request, 1, 77);
-        ProtobufFields.writeBytes(request, 2, "PUT".getBytes(UTF_8));
-        ProtobufFields.writeBytes(request, 3, "/1/last".getBytes(UTF_8));
-        ProtobufFields.writeBytes(request, 4, "x".getBytes(UTF_8));
+        var request = new ProtobufBuilder()
+                .addNumber(1, 77)
+                .addBytes(2, "PUT".getBytes(UTF_8))
+                .addBytes(3, "/1/last".getBytes(UTF_8))
+                .addBytes(4, "x".getBytes(UTF_8));
         var tail = read(cluster.data(0)).commitBuilder().orElseThrow();
         var entry = new ProtobufFields(
-                Map.of(1, 0L, 2, tail.log().term(), 3, tail.log().index() + 1),
-                Map.of(4, ByteBuffer.wrap(request.toByteArray())));
+                Map.of(1, 0L, 2, tail.log().term(), 3, tail.log().index() + 1), Map.of(4, request.toByteBuffer()));
         var withEntry = new WalCommitBuilder(tail.file(), tail.position(), tail.log(), List.of(entry));
         assertThat(ScriptResult.of(withEntry.buildCommitCommand(cluster.data(0).toString()), Await.DEADLINE)
                         .err())

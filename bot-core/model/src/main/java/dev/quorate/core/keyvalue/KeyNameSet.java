@@ -1,5 +1,6 @@
 package dev.quorate.core.keyvalue;
 
+import com.carrotsearch.hppc.LongHashSet;
 import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,8 +11,7 @@ public final class KeyNameSet {
 
     public static final int MAX_KEYS = 500_000;
 
-    private final LongHashSet hashes = new LongHashSet(1 << 20);
-    private int size;
+    private final LongHashSet hashes = new LongHashSet();
 
     public static final class TooManyKeys extends IOException {
         private static final long serialVersionUID = 1;
@@ -29,7 +29,7 @@ public final class KeyNameSet {
     /// Returns whether the name is new.
     public boolean add(String name) throws IOException {
         var isNew = hashes.add(hash(name));
-        if (isNew && ++size > MAX_KEYS) {
+        if (isNew && hashes.size() > MAX_KEYS) {
             throw new TooManyKeys();
         }
         return isNew;

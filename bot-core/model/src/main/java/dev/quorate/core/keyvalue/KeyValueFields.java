@@ -29,7 +29,7 @@ public record KeyValueFields(
 
         @Override
         public void visitNumber(int field, long number) {
-            if (field >= 0 && field < numbers.length) {
+            if (field < numbers.length) {
                 numbers[field] = number;
             }
         }
@@ -59,9 +59,11 @@ public record KeyValueFields(
     }
 
     public static StoredChange toChange(ByteBuffer stored, long revision) {
-        var fields = ProtobufFields.of(stored);
-        var key = new byte[fields.bytes(1).remaining()];
-        fields.bytes(1).get(key);
-        return new StoredChange(HexFormat.of().formatHex(key), revision, fields.number(2), new TreeMap<>());
+        var fields = of(stored);
+        return new StoredChange(fields.keyAsHex(), revision, fields.createRevision, new TreeMap<>());
+    }
+
+    public String keyAsHex() {
+        return HexFormat.of().formatHex(name().getBytes(StandardCharsets.ISO_8859_1));
     }
 }

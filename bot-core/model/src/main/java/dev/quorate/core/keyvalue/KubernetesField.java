@@ -1,15 +1,20 @@
 package dev.quorate.core.keyvalue;
 
-import java.io.ByteArrayOutputStream;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A stored Kubernetes object or a field of it, as protobuf or as JSON. A field is named for both, by its number and
 /// its name. One that is absent is empty.
@@ -17,26 +22,28 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
 
     static final KubernetesField EMPTY = new KubernetesField(ByteBuffer.allocate(0), false);
 
+    /// Lifts Jackson's limits, because a value that the API server has taken must not count as damaged.
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CHARSET_DETECTION)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
     KubernetesField get(int number, String name) {
         if (!bytes.hasRemaining()) {
             return EMPTY;
         }
-        if (!isJson) {
-            return new KubernetesField(ProtobufFields.of(bytes).bytes(number), false);
-        }
-        var wanted = StandardCharsets.ISO_8859_1.encode('"' + name + '"');
-        var parts = splitJson();
-        for (var at = 0; at + 1 < parts.size(); at += 2) {
-            if (parts.get(at).bytes.equals(wanted)) {
-                return parts.get(at + 1);
-            }
-        }
-        return EMPTY;
+        return isJson
+                ? splitJson(name).getOrDefault(name, EMPTY)
+                : new KubernetesField(ProtobufFields.of(bytes).bytes(number), false);
     }
 
     List<KubernetesField> list(int number, String name) {
         return isJson
-                ? get(number, name).splitJson()
+                ? List.copyOf(get(number, name).splitJson(null).values())
                 : ProtobufFields.readRepeated(bytes, number).stream()
                         .map(one -> new KubernetesField(one, false))
                         .toList();
@@ -60,45 +67,44 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
     }
 
     boolean isEmpty() {
-        return isJson ? splitJson().isEmpty() : !bytes.hasRemaining();
+        return isJson ? splitJson(null).isEmpty() : !bytes.hasRemaining();
     }
 
     /// Returns a copy in which this field has that value, or is absent if the value is [#EMPTY]. Of protobuf, it keeps
     /// only texts and messages.
     KubernetesField withField(int number, String name, KubernetesField value) {
         if (isJson || value.isJson) {
-            return withJson('"' + name + '"', KeyValueFields.toText(value.bytes));
+            return withJson(name, value);
         }
-        var copy = new ByteArrayOutputStream();
+        var copy = new ProtobufBuilder();
         ProtobufFields.parse(bytes, false, (field, kept) -> {
             if (field != number) {
-                ProtobufFields.writeBytes(copy, field, kept);
+                copy.addBytes(field, kept);
             }
         });
         if (value.bytes.hasRemaining()) {
-            ProtobufFields.writeBytes(copy, number, value.bytes);
+            copy.addBytes(number, value.bytes);
         }
-        return new KubernetesField(ByteBuffer.wrap(copy.toByteArray()), false);
+        return new KubernetesField(copy.toByteBuffer(), false);
     }
 
-    private KubernetesField withJson(String quotedName, String value) {
-        var fields = new LinkedHashMap<String, String>();
-        var parts = splitJson();
-        for (var at = 0; at + 1 < parts.size(); at += 2) {
-            fields.put(KeyValueFields.toText(parts.get(at).bytes), KeyValueFields.toText(parts.get(at + 1).bytes));
-        }
-        fields.compute(quotedName, (_, _) -> value.isEmpty() ? null : value);
-        var text = new StringJoiner(",", "{", "}");
-        fields.forEach((name, content) -> text.add(name + ":" + content));
-        return new KubernetesField(StandardCharsets.ISO_8859_1.encode(text.toString()), true);
+    /// The other values keep their bytes.
+    private KubernetesField withJson(String name, KubernetesField value) {
+        var fields = splitJson(null);
+        fields.compute(name, (_, _) -> value.bytes.hasRemaining() ? value : null);
+        var object = JsonNodeFactory.instance.objectNode();
+        fields.forEach((key, field) -> object.putRawValue(
+                key,
+                new RawValue(
+                        StandardCharsets.UTF_8.decode(field.bytes.duplicate()).toString())));
+        return new KubernetesField(StandardCharsets.UTF_8.encode(object.toString()), true);
     }
 
     /// Kubernetes stores a time in whole seconds.
     static KubernetesField ofTime(Instant time, boolean isJson) {
-        var message = new ByteArrayOutputStream();
-        ProtobufFields.writeNumber(message, 1, time.getEpochSecond());
+        var message = new ProtobufBuilder().addNumber(1, time.getEpochSecond());
         var quoted = StandardCharsets.ISO_8859_1.encode("\"" + time.truncatedTo(ChronoUnit.SECONDS) + "\"");
-        return new KubernetesField(isJson ? quoted : ByteBuffer.wrap(message.toByteArray()), isJson);
+        return new KubernetesField(isJson ? quoted : message.toByteBuffer(), isJson);
     }
 
     /// Returns the start of 1970 for a time that is absent or cannot be read.
@@ -110,33 +116,28 @@ record KubernetesField(ByteBuffer bytes, boolean isJson) {
         }
     }
 
-    /// Returns the elements of an array, or the names and values of an object in turn. The API server writes no blanks.
-    private List<KubernetesField> splitJson() {
-        var parts = new ArrayList<KubernetesField>();
-        var start = bytes.position() + 1;
-        var depth = 0;
-
-        for (var at = bytes.position(); at < bytes.limit(); at++) {
-            var next = bytes.get(at);
-            var isClosing = next == '}' || next == ']';
-            if (depth == 1 && at > start && (isClosing || next == ',' || next == ':')) {
-                parts.add(new KubernetesField(bytes.slice(start, at - start), true));
-                start = at + 1;
+    /// Returns the values of an object by their names, or those of an array by their indexes. It reads no further
+    /// than the one named `last`. A value that is damaged or cut off takes all the remaining bytes.
+    private Map<String, KubernetesField> splitJson(@Nullable String last) {
+        var parts = new LinkedHashMap<String, KubernetesField>();
+        try (var parser = JSON.createParser(new ByteBufferBackedInputStream(bytes.duplicate()))) {
+            parser.nextToken();
+            var isObject = parser.isExpectedStartObjectToken();
+            var hasParts = isObject || parser.isExpectedStartArrayToken();
+            while (hasParts && !parts.containsKey(last) && !parser.nextValue().isStructEnd()) {
+                var name = isObject ? parser.currentName() : Integer.toString(parts.size());
+                var start = parser.currentTokenLocation().getByteOffset();
+                parts.put(name, sliceJson(start, bytes.remaining()));
+                parser.skipChildren().finishToken();
+                parts.put(name, sliceJson(start, parser.currentLocation().getByteOffset()));
             }
-            depth += next == '{' || next == '[' ? 1 : isClosing ? -1 : 0;
-            at = next == '"' ? findEndOfString(at) : at;
-        }
-        if (depth > 0 && start < bytes.limit()) {
-            parts.add(new KubernetesField(bytes.slice(start, bytes.limit() - start), true));
+        } catch (IOException _) {
+            // The earlier values are kept.
         }
         return parts;
     }
 
-    private int findEndOfString(int start) {
-        var at = start + 1;
-        while (at < bytes.limit() && bytes.get(at) != '"') {
-            at += bytes.get(at) == '\\' ? 2 : 1;
-        }
-        return at;
+    private KubernetesField sliceJson(long start, long end) {
+        return new KubernetesField(bytes.slice(bytes.position() + (int) start, (int) (end - start)), true);
     }
 }

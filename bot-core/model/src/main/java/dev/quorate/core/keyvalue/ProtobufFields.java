@@ -1,20 +1,18 @@
 package dev.quorate.core.keyvalue;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.BufferUnderflowException;
+import com.google.common.primitives.Ints;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The fields of one small protobuf message: enough to read what etcd stores without a dependency.
+/// The fields of a protobuf message that has no generated class, and may be damaged or cut off. A field of bytes is a
+/// view of the message. Pass no read-only buffer, because protobuf would copy it.
 public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> pieces) {
-    private static final int WIRE_VARINT = 0;
-    private static final int WIRE_FIXED64 = 1;
-    private static final int WIRE_DELIMITED = 2;
-    private static final int WIRE_FIXED32 = 5;
-
     /// Gets the fields in the order of the message.
     interface Visitor {
         void visitBytes(int field, ByteBuffer value);
@@ -49,14 +47,24 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
     }
 
     static void parse(ByteBuffer message, boolean isTruncated, Visitor visitor) {
-        var bytes = message.duplicate();
+        var in = CodedInputStream.newInstance(message);
         try {
-            var more = true;
-            while (more && bytes.hasRemaining()) {
-                more = readField(bytes, isTruncated, visitor);
+            for (var tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                var field = WireFormat.getTagFieldNumber(tag);
+                switch (WireFormat.getTagWireType(tag)) {
+                    case WireFormat.WIRETYPE_VARINT -> visitor.visitNumber(field, in.readInt64());
+                    case WireFormat.WIRETYPE_LENGTH_DELIMITED -> {
+                        var declared = Ints.saturatedCast(in.readInt64());
+                        var start = message.position() + in.getTotalBytesRead();
+                        var length = isTruncated ? Math.min(declared, message.limit() - start) : declared;
+                        in.skipRawBytes(length);
+                        visitor.visitBytes(field, message.slice(start, length));
+                    }
+                    default -> in.skipField(tag);
+                }
             }
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
-            // The message ends in the middle of a field. The earlier fields are kept.
+        } catch (IOException _) {
+            // The earlier fields are kept.
         }
     }
 
@@ -79,66 +87,5 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
     public ByteBuffer bytes(int field) {
         var piece = pieces.get(field);
         return piece == null ? ByteBuffer.allocate(0) : piece;
-    }
-
-    private static boolean readField(ByteBuffer bytes, boolean isTruncated, Visitor visitor) {
-        var tag = readVarint(bytes);
-        var field = (int) (tag >>> 3);
-        switch ((int) (tag & 7)) {
-            case WIRE_VARINT -> visitor.visitNumber(field, readVarint(bytes));
-            case WIRE_FIXED64 -> bytes.position(bytes.position() + Long.BYTES);
-            case WIRE_FIXED32 -> bytes.position(bytes.position() + Integer.BYTES);
-            case WIRE_DELIMITED -> {
-                var length = isTruncated ? Math.min(readVarint(bytes), bytes.remaining()) : readVarint(bytes);
-                if (length < 0 || length > bytes.remaining()) {
-                    return false;
-                }
-                visitor.visitBytes(field, bytes.slice(bytes.position(), (int) length));
-                bytes.position(bytes.position() + (int) length);
-            }
-            default -> {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Appends a field with a number to a message.
-    public static void writeNumber(ByteArrayOutputStream message, int field, long value) {
-        message.write(field << 3 | WIRE_VARINT);
-        writeVarint(message, value);
-    }
-
-    public static void writeBytes(ByteArrayOutputStream message, int field, byte[] value) {
-        message.write(field << 3 | WIRE_DELIMITED);
-        writeVarint(message, value.length);
-        message.writeBytes(value);
-    }
-
-    public static void writeBytes(ByteArrayOutputStream message, int field, ByteBuffer value) {
-        var bytes = new byte[value.remaining()];
-        value.duplicate().get(bytes);
-        writeBytes(message, field, bytes);
-    }
-
-    /// Writes seven bits per byte, lowest first. A set high bit means that more bytes follow.
-    private static void writeVarint(ByteArrayOutputStream message, long value) {
-        var rest = value;
-        for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
-            message.write((int) (rest & 0x7f) | 0x80);
-        }
-        message.write((int) rest);
-    }
-
-    public static long readVarint(ByteBuffer bytes) {
-        var value = 0L;
-        for (var shift = 0; shift < Long.SIZE; shift += 7) {
-            var next = bytes.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw new IllegalArgumentException("a number of more than 64 bits");
     }
 }

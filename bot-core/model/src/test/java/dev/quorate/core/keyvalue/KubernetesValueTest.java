@@ -97,6 +97,24 @@ final class KubernetesValueTest {
     }
 
     @Test
+    void a_new_status_leaves_the_bytes_of_the_other_json_fields_as_they_are() {
+        var deep = "[".repeat(2000) + "]".repeat(2000);
+        var others = "'spec':{'a':1.50,'b':'\\u003c \u00c3\u00bc','c':" + deep + "},'size':1e3,";
+
+        var written = customResource(others + "'status':{'old':true}").withStatusOf(customResource("'status':{'n':1}"));
+
+        assertThat(written).isEqualTo(customResource(others + "'status':{'n':1}"));
+    }
+
+    /// Its lower 32 bits say 1, and that byte is there.
+    @Test
+    void a_field_whose_length_exceeds_32_bits_is_not_read() {
+        var kind = "\u0012\u0081\u0080\u0080\u0080\u0010K";
+
+        assertThat(of("k8s\0" + field(1, kind)).kind()).isEmpty();
+    }
+
+    @Test
     void an_owner_is_seen_only_in_the_objects_own_metadata() {
         assertThat(customResource("'metadata':{'ownerReferences':[{'uid':'1'}]}")
                         .listOwners())

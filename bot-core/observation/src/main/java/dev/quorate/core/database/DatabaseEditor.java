@@ -1,9 +1,10 @@
 package dev.quorate.core.database;
 
+import com.google.protobuf.ByteString;
 import dev.quorate.core.keyvalue.KeyValueFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.keyvalue.ProtobufFields;
 import dev.quorate.core.text.Sha256;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -172,11 +173,9 @@ public final class DatabaseEditor implements Closeable {
     /// Gives these entries one value, and keeps the others as the snapshot has them.
     private void putEntries(String bucket, List<String> names, ByteBuffer value) throws IOException {
         var entries = new TreeMap<byte[], ByteBuffer>(Arrays::compareUnsigned);
-        requireBucket(base, bucket).walkForward(entry -> {
-            var name = new byte[entry.key().remaining()];
-            entry.key().duplicate().get(name);
-            entries.put(name, entry.readWholeValue());
-        });
+        requireBucket(base, bucket)
+                .walkForward(
+                        entry -> entries.put(ByteString.copyFrom(entry.key()).toByteArray(), entry.readWholeValue()));
         names.forEach(name -> entries.put(name.getBytes(StandardCharsets.UTF_8), value));
         var tree = writer.beginTree();
         for (var entry : entries.entrySet()) {
@@ -192,12 +191,11 @@ public final class DatabaseEditor implements Closeable {
         var kept = known.isPresent()
                 ? ProtobufFields.of(known.get().readWholeValue()).bytes(2)
                 : ByteBuffer.allocate(0);
-        var stored = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(stored, 1, user.getBytes(StandardCharsets.UTF_8));
-        ProtobufFields.writeBytes(
-                stored, 2, bcryptHash.map(StandardCharsets.UTF_8::encode).orElse(kept));
-        ProtobufFields.writeBytes(stored, 3, "root".getBytes(StandardCharsets.UTF_8));
-        putEntries("authUsers", List.of(user), ByteBuffer.wrap(stored.toByteArray()));
+        var stored = new ProtobufBuilder()
+                .addBytes(1, user.getBytes(StandardCharsets.UTF_8))
+                .addBytes(2, bcryptHash.map(StandardCharsets.UTF_8::encode).orElse(kept))
+                .addBytes(3, "root".getBytes(StandardCharsets.UTF_8));
+        putEntries("authUsers", List.of(user), stored.toByteBuffer());
         putEntries("auth", List.of("authEnabled"), ByteBuffer.wrap(new byte[] {1}));
     }
 
@@ -225,9 +223,8 @@ public final class DatabaseEditor implements Closeable {
         var next = readEnding(base).revision() + 1;
         Changes deletions = visitor -> {
             for (var name : names) {
-                var stored = new ByteArrayOutputStream();
-                ProtobufFields.writeBytes(stored, 1, name.getBytes(StandardCharsets.ISO_8859_1));
-                visitor.visit(next, true, ByteBuffer.wrap(stored.toByteArray()));
+                var stored = new ProtobufBuilder().addBytes(1, name.getBytes(StandardCharsets.ISO_8859_1));
+                visitor.visit(next, true, stored.toByteBuffer());
             }
         };
         var _ = writeKeys(deletions, new Compaction(0, true));
@@ -254,10 +251,8 @@ public final class DatabaseEditor implements Closeable {
     public void replaceLeases(Map<Long, Long> ttls) throws IOException {
         var leases = writer.beginTree();
         for (var id : ttls.keySet().stream().sorted(Long::compareUnsigned).toList()) {
-            var lease = new ByteArrayOutputStream();
-            ProtobufFields.writeNumber(lease, 1, id);
-            ProtobufFields.writeNumber(lease, 2, Objects.requireNonNull(ttls.get(id)));
-            leases.add(ByteBuffer.allocate(Long.BYTES).putLong(0, id), ByteBuffer.wrap(lease.toByteArray()));
+            var lease = new ProtobufBuilder().addNumber(1, id).addNumber(2, Objects.requireNonNull(ttls.get(id)));
+            leases.add(ByteBuffer.allocate(Long.BYTES).putLong(0, id), lease.toByteBuffer());
         }
         writer.replaceBucket("lease", leases);
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.data.StoredMembership;
 import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.cluster.versions.Version;
+import dev.quorate.core.keyvalue.KeyValueFields;
 import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -215,14 +215,12 @@ public final class EtcdDatabase {
 
     private static Optional<StoredChange> toChange(
             BucketEntry entry, long revision, SortedMap<Long, Set<String>> recent) throws IOException {
-        var fields = ProtobufFields.of(entry.readValue(MAX_VALUE_BYTES));
-        return keyAsHex(fields).map(key -> new StoredChange(key, revision, fields.number(2), recent));
+        var fields = KeyValueFields.of(entry.readValue(MAX_VALUE_BYTES));
+        return keyAsHex(fields).map(key -> new StoredChange(key, revision, fields.createRevision(), recent));
     }
 
-    private static Optional<String> keyAsHex(ProtobufFields change) {
-        var key = new byte[change.bytes(1).remaining()];
-        change.bytes(1).get(key);
-        return Optional.of(HexFormat.of().formatHex(key)).filter(hex -> !hex.isEmpty());
+    private static Optional<String> keyAsHex(KeyValueFields change) {
+        return Optional.of(change.keyAsHex()).filter(hex -> !hex.isEmpty());
     }
 
     /// Returns the keys of the last revisions. Each revision in it is complete, and none lacks between them.
@@ -232,7 +230,7 @@ public final class EtcdDatabase {
         var incomplete = 0L;
         for (var entry : entries) {
             var revision = readLong(entry.key());
-            var key = keyAsHex(ProtobufFields.of(entry.readValue(MAX_VALUE_BYTES)));
+            var key = keyAsHex(KeyValueFields.of(entry.readValue(MAX_VALUE_BYTES)));
             key.ifPresent(hex ->
                     recent.computeIfAbsent(revision, _ -> new HashSet<>()).add(hex));
             // A transaction may have more changes before the first one that was read.

@@ -1,77 +1,44 @@
 package dev.quorate.core.database;
 
+import com.carrotsearch.hppc.LongLongHashMap;
+import com.carrotsearch.hppc.procedures.LongLongProcedure;
 import dev.quorate.core.keyvalue.KeyNameSet;
-import dev.quorate.core.keyvalue.LongHashSet;
 import java.io.IOException;
 
 /// A number for each of at most [KeyNameSet#MAX_KEYS] keys, in 16 MiB at most. A key is given as the hash of its name.
 /// The number 0 means that the table does not have the key.
 public final class KeyTable {
-    /// Zero marks an empty slot, so every hash is stored with its top bit set.
-    private long[] names = new long[16];
-
-    private long[] values = new long[16];
-    private int usedSlots;
-    private int size;
-
-    public interface Visitor {
-        void visit(long name, long value);
-    }
+    private final LongLongHashMap values = new LongLongHashMap();
 
     public long get(long name) {
-        return values[LongHashSet.findSlot(names, name | Long.MIN_VALUE)];
+        return values.get(name);
     }
 
     public boolean contains(long name) {
-        return get(name) != 0;
+        return values.containsKey(name);
     }
 
     /// `value` is not 0.
     public void put(long name, long value) throws IOException {
-        var slot = LongHashSet.findSlot(names, name | Long.MIN_VALUE);
-        if (names[slot] == 0 && ++usedSlots > KeyNameSet.MAX_KEYS) {
+        values.put(name, value);
+        if (values.size() > KeyNameSet.MAX_KEYS) {
             throw new KeyNameSet.TooManyKeys();
-        }
-        size += values[slot] == 0 ? 1 : 0;
-        names[slot] = name | Long.MIN_VALUE;
-        values[slot] = value;
-        if (usedSlots > names.length / 4 * 3) {
-            grow();
         }
     }
 
-    /// Returns the number that the key had. It keeps its slot, and still counts toward the limit.
+    /// Returns the number that the key had.
     public long remove(long name) {
-        var slot = LongHashSet.findSlot(names, name | Long.MIN_VALUE);
-        var value = values[slot];
-        size -= value == 0 ? 0 : 1;
-        values[slot] = 0;
-        return value;
+        return values.remove(name);
     }
 
     public int size() {
-        return size;
+        return values.size();
     }
 
-    /// The visitor may remove keys. The hashes that it gets are good only for such tables.
-    public void forEach(Visitor visitor) {
-        for (var slot = 0; slot < names.length; slot++) {
-            if (values[slot] != 0) {
-                visitor.visit(names[slot], values[slot]);
-            }
+    /// The visitor may remove the key that it is given.
+    public void forEach(LongLongProcedure visitor) {
+        for (var name : values.keys().toArray()) {
+            visitor.apply(name, values.get(name));
         }
-    }
-
-    private void grow() {
-        var moreNames = new long[2 * names.length];
-        var moreValues = new long[2 * names.length];
-        forEach((name, value) -> {
-            var slot = LongHashSet.findSlot(moreNames, name);
-            moreNames[slot] = name;
-            moreValues[slot] = value;
-        });
-        names = moreNames;
-        values = moreValues;
-        usedSlots = size;
     }
 }

@@ -1,11 +1,13 @@
 package dev.quorate.core.database;
 
+import com.carrotsearch.hppc.LongHashSet;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
 import dev.quorate.core.cluster.keys.KeyCount;
 import dev.quorate.core.cluster.keys.Usage;
-import dev.quorate.core.keyvalue.LongHashSet;
 import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ public final class KeyUsageScanner {
     /// Enough for a usual key and the numbers that follow it.
     private static final int VALUE_HEAD_BYTES = 320;
 
+    private static final int KEY_TAG = 1 << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     private static final int CHUNK_BYTES = 32 * 1024;
 
     private final long compactRevision;
@@ -39,6 +42,11 @@ public final class KeyUsageScanner {
     private final int partition;
     private final Sums sums;
     private final List<LongHashSet> keyHashSets;
+    private final int maxKeysPerSet;
+
+    private static final class SetFullException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
 
     private record Sums(PrefixTotals prefixes, PermanentKeyCounter permanent) {}
 
@@ -49,7 +57,9 @@ public final class KeyUsageScanner {
         this.partitions = partitions;
         this.partition = partition;
         this.sums = sums;
-        keyHashSets = Stream.generate(() -> new LongHashSet(Math.min(maxSlots, SLOTS_PER_SET)))
+        // A set doubles its slots once more than three quarters are used.
+        maxKeysPerSet = Math.min(maxSlots, SLOTS_PER_SET) / 4 * 3;
+        keyHashSets = Stream.generate(LongHashSet::new)
                 .limit(Math.ceilDiv(maxSlots, SLOTS_PER_SET))
                 .toList();
     }
@@ -114,7 +124,7 @@ public final class KeyUsageScanner {
                         new KeyUsageScanner(compactRevision, partitions, partition, sums, maxSlots)::addChange);
             }
             return Optional.of(sums);
-        } catch (LongHashSet.FullException _) {
+        } catch (SetFullException _) {
             return Optional.empty();
         }
     }
@@ -134,7 +144,13 @@ public final class KeyUsageScanner {
         // Before a key's creation comes at most its deletion, which is never live and is remembered itself.
         var isOldest = created == revision || revision <= compactRevision;
         var seen = keyHashSets.get(((int) hash >>> 16) % keyHashSets.size());
-        var isNewest = isOldest ? !seen.contains(hash) : seen.add(hash);
+        var isNewest = !seen.contains(hash);
+        if (isNewest && !isOldest) {
+            if (seen.size() == maxKeysPerSet) {
+                throw new SetFullException();
+            }
+            seen.add(hash);
+        }
         var isLive = isNewest && entry.key().remaining() == REVISION_BYTES;
         var key = start.slice(start.position(), (int) Math.min(length, start.remaining()));
         sums.prefixes().add(key.duplicate(), entry.storedBytes(), isLive);
@@ -144,13 +160,15 @@ public final class KeyUsageScanner {
     }
 
     /// Leaves the position at the key's first byte.
-    private static long readKeyLength(ByteBuffer start) throws CorruptFileException {
+    private static long readKeyLength(ByteBuffer start) throws IOException {
         try {
-            var length = start.get() == 0x0a ? ProtobufFields.readVarint(start) : -1;
+            var in = CodedInputStream.newInstance(start);
+            var length = in.readTag() == KEY_TAG ? in.readInt64() : -1;
             if (length >= 0 && length <= Integer.MAX_VALUE) {
+                start.position(start.position() + in.getTotalBytesRead());
                 return length;
             }
-        } catch (BufferUnderflowException | IllegalArgumentException _) {
+        } catch (InvalidProtocolBufferException _) {
             // The value ends before its key begins.
         }
         throw new CorruptFileException("a revision in it has no key");

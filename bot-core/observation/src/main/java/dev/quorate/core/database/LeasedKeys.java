@@ -1,7 +1,7 @@
 package dev.quorate.core.database;
 
+import com.carrotsearch.hppc.LongHashSet;
 import dev.quorate.core.keyvalue.KeyValueFields;
-import dev.quorate.core.keyvalue.LongHashSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,9 +13,10 @@ import java.util.zip.Checksum;
 /// ones count as keys without a lease.
 public final class LeasedKeys {
 
-    private static final int MAX_SLOTS = 1 << 21;
+    /// The most that a set of 16 MiB holds.
+    private static final int MAX_KEYS = 3 << 19;
 
-    private final LongHashSet hashes = new LongHashSet(MAX_SLOTS);
+    private final LongHashSet hashes = new LongHashSet();
 
     public static LeasedKeys in(Path database) throws IOException {
         var leased = new LeasedKeys();
@@ -31,11 +32,7 @@ public final class LeasedKeys {
     /// Takes in a write or a deletion, and returns whether its key has had a lease.
     public boolean note(KeyValueFields change) {
         var hash = hash(change.key());
-        try {
-            return (change.lease() != 0 && hashes.add(hash)) || hashes.contains(hash);
-        } catch (LongHashSet.FullException _) {
-            return false;
-        }
+        return (change.lease() != 0 && hashes.size() < MAX_KEYS && hashes.add(hash)) || hashes.contains(hash);
     }
 
     /// Stands for a key where its name would take too much memory.

@@ -1,9 +1,10 @@
 package dev.quorate.core.database;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
 import dev.quorate.core.cluster.keys.KubernetesKeys;
-import dev.quorate.core.keyvalue.ProtobufFields;
 import java.io.IOException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -39,18 +40,18 @@ final class PermanentKeyCounter {
 
     /// The lease is the only field after the value. Each of the two is left out if it is empty.
     private static boolean hasLease(BucketEntry entry, long afterKey) throws IOException {
-        var fields = entry.readValue(afterKey, NUMBER_FIELDS_BYTES).slice();
+        var fields = CodedInputStream.newInstance(entry.readValue(afterKey, NUMBER_FIELDS_BYTES));
         try {
-            while (fields.hasRemaining()) {
-                var field = ProtobufFields.readVarint(fields) >>> 3;
-                var number = ProtobufFields.readVarint(fields);
+            while (!fields.isAtEnd()) {
+                var field = WireFormat.getTagFieldNumber(fields.readTag());
+                var number = fields.readInt64();
                 if (field >= VALUE_FIELD) {
                     return field == LEASE_FIELD
-                            || entry.valueOffset() + afterKey + fields.position() + number < entry.endOffset();
+                            || entry.valueOffset() + afterKey + fields.getTotalBytesRead() + number < entry.endOffset();
                 }
             }
             return false;
-        } catch (BufferUnderflowException | IllegalArgumentException _) {
+        } catch (InvalidProtocolBufferException _) {
             throw new CorruptFileException("a revision in it is truncated");
         }
     }

@@ -5,12 +5,11 @@ import dev.quorate.core.gate.keys.KeyFile;
 import dev.quorate.core.gate.keys.KeyFolder;
 import dev.quorate.core.gate.keys.KubernetesGuard;
 import dev.quorate.core.keyvalue.KeyValueFields;
-import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.text.Sha256;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.FileOutputStream;
@@ -61,18 +60,17 @@ final class KeyFileWriter implements Closeable {
             cancel.throwIfCanceled();
             nextCheckAt = bytes + BYTES_BETWEEN_CHECKS;
         }
-        var record = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(record, 1, stored.key());
-        ProtobufFields.writeNumber(record, 2, stored.createRevision());
+        var record = new ProtobufBuilder()
+                .addBytes(1, stored.key())
+                .addNumber(2, stored.createRevision())
+                .addBytes(5, stored.value());
         if (modRevision != KeyValueWriter.ABSENT) {
-            ProtobufFields.writeNumber(record, 3, modRevision);
+            record.addNumber(3, modRevision);
         }
-        ProtobufFields.writeBytes(record, 5, stored.value());
-
-        out.writeInt(record.size());
-        record.writeTo(out);
-
-        bytes += Integer.BYTES + record.size();
+        var encoded = record.toByteArray();
+        out.writeInt(encoded.length);
+        out.write(encoded);
+        bytes += Integer.BYTES + encoded.length;
     }
 
     /// Ends the writing, and opens what was written.

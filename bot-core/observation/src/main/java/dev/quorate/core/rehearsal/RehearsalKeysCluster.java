@@ -5,13 +5,12 @@ import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.keyvalue.KeyValueFields;
-import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.KeyChange;
 import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.KeyValueWriter;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,12 +103,12 @@ public final class RehearsalKeysCluster extends RehearsalCluster {
     }
 
     private static ByteBuffer encode(KeyValueFields key) {
-        var stored = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(stored, 1, key.key());
-        ProtobufFields.writeNumber(stored, 2, key.createRevision());
-        ProtobufFields.writeNumber(stored, 3, key.modRevision());
-        ProtobufFields.writeNumber(stored, 4, key.version());
-        ProtobufFields.writeBytes(stored, 5, key.value());
-        return ByteBuffer.wrap(stored.toByteArray());
+        return new ProtobufBuilder()
+                .addBytes(1, key.key())
+                .addNumber(2, key.createRevision())
+                .addNumber(3, key.modRevision())
+                .addNumber(4, key.version())
+                .addBytes(5, key.value())
+                .toByteBuffer();
     }
 }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.database.LeasedKeys;
 import dev.quorate.core.keyvalue.ChangeKind;
-import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.port.KeyChange;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,14 +35,13 @@ final class ChangeFinderTest {
     private long revision = 1;
 
     private void put(String key, String value, long lease) {
-        var stored = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(stored, 1, key.getBytes(StandardCharsets.UTF_8));
-        ProtobufFields.writeNumber(stored, 2, created.computeIfAbsent(key, _ -> revision + 1));
-        ProtobufFields.writeBytes(stored, 5, value.getBytes(StandardCharsets.UTF_8));
-        ProtobufFields.writeNumber(stored, 6, lease);
+        var stored = new ProtobufBuilder()
+                .addBytes(1, key.getBytes(StandardCharsets.UTF_8))
+                .addNumber(2, created.computeIfAbsent(key, _ -> revision + 1))
+                .addBytes(5, value.getBytes(StandardCharsets.UTF_8))
+                .addNumber(6, lease);
         now = now.plusMillis(100);
-        log.add(new ChangeRecord.Received(
-                new KeyChange(++revision, false, true, ByteBuffer.wrap(stored.toByteArray())), now, false));
+        log.add(new ChangeRecord.Received(new KeyChange(++revision, false, true, stored.toByteBuffer()), now, false));
     }
 
     private void create(String... keys) {

@@ -1,9 +1,7 @@
 package dev.quorate.core.changelog;
 
-import dev.quorate.core.keyvalue.ProtobufFields;
+import dev.quorate.core.keyvalue.ProtobufBuilder;
 import dev.quorate.core.port.KeyChange;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,18 +11,18 @@ final class Changes {
     private Changes() {}
 
     static KeyChange put(long revision, String key, String value) {
-        var stored = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(stored, 1, key.getBytes(StandardCharsets.UTF_8));
-        ProtobufFields.writeBytes(stored, 5, value.getBytes(StandardCharsets.UTF_8));
-        return new KeyChange(revision, false, true, ByteBuffer.wrap(stored.toByteArray()));
+        var stored = new ProtobufBuilder()
+                .addBytes(1, key.getBytes(StandardCharsets.UTF_8))
+                .addBytes(5, value.getBytes(StandardCharsets.UTF_8));
+        return new KeyChange(revision, false, true, stored.toByteBuffer());
     }
 
     static KeyChange put(long revision, String key, long version, long lease) {
-        var stored = new ByteArrayOutputStream();
-        ProtobufFields.writeBytes(stored, 1, key.getBytes(StandardCharsets.UTF_8));
-        ProtobufFields.writeNumber(stored, 4, version);
-        ProtobufFields.writeNumber(stored, 6, lease);
-        return new KeyChange(revision, false, true, ByteBuffer.wrap(stored.toByteArray()));
+        var stored = new ProtobufBuilder()
+                .addBytes(1, key.getBytes(StandardCharsets.UTF_8))
+                .addNumber(4, version)
+                .addNumber(6, lease);
+        return new KeyChange(revision, false, true, stored.toByteBuffer());
     }
 
     static List<KeyChange> deletion(long revision, int keys) {
