@@ -71,7 +71,6 @@ final class SshDialer {
     SshDialer(Clock clock) {
         this.clock = clock;
         this.backoff = new LoginBackoff(clock);
-        EcdsaAliasProvider.register();
         HostCertificates.configure(config);
         recorder.configure(config);
         config.setLoggerFactory(new NoOpLoggerFactory());
