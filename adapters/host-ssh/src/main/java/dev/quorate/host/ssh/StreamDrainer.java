@@ -46,9 +46,7 @@ public final class StreamDrainer {
     }
 
     String text() {
-        synchronized (buffer) {
-            return buffer.toString(StandardCharsets.UTF_8);
-        }
+        return buffer.toString(StandardCharsets.UTF_8);
     }
 
     private void drain() {
@@ -56,7 +54,7 @@ public final class StreamDrainer {
         try {
             prefixReader.readFrom(stream);
             for (var n = stream.read(bytes); n >= 0; n = stream.read(bytes)) {
-                appendBounded(bytes, n);
+                buffer.write(bytes, 0, Math.min(n, maxBytes - buffer.size()));
                 dataArrived.countDown();
             }
             ended = true;
@@ -64,12 +62,6 @@ public final class StreamDrainer {
             // The connection broke, so `ended` stays false.
         } finally {
             dataArrived.countDown();
-        }
-    }
-
-    private void appendBounded(byte[] bytes, int n) {
-        synchronized (buffer) {
-            buffer.write(bytes, 0, Math.min(n, maxBytes - buffer.size()));
         }
     }
 }

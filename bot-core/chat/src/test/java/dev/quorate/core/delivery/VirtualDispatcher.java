@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.DeliveryContext;
@@ -96,7 +97,7 @@ public final class VirtualDispatcher {
         while (true) {
             var next = turns.values().stream().min(Instant::compareTo).orElse(NextTurn.NEVER);
             var entry = plan.isEmpty() ? NextTurn.NEVER : plan.getFirst().at();
-            var when = NextTurn.earlierOf(next, entry);
+            var when = Comparators.min(next, entry);
             if (when.isAfter(end)) {
                 return;
             }

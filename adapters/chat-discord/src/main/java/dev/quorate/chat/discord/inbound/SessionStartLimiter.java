@@ -1,5 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.chat.discord.api.SessionStartLimit;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
@@ -55,11 +56,11 @@ final class SessionStartLimiter {
     private Duration takeOrDelay() {
         var left = reportedLimit.get().filter(limit -> limit.remaining() <= 0).map(SessionStartLimit::resetAfter);
         if (left.isPresent()) {
-            return longerOf(left.get(), Duration.ofSeconds(1));
+            return Comparators.max(left.get(), Duration.ofSeconds(1));
         }
         synchronized (this) {
             var now = clock.now();
-            var ours = longerOf(
+            var ours = Comparators.max(
                     Duration.between(now, spacing.nextAllowedAt(now)),
                     Duration.between(now, startBudget.nextAllowedAt(now)));
             if (ours.isZero()) {
@@ -68,9 +69,5 @@ final class SessionStartLimiter {
             }
             return ours;
         }
-    }
-
-    private static Duration longerOf(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
@@ -95,14 +96,14 @@ final class ApproverNotifier<M> {
             var due = reminderTime(card);
             var left = Duration.between(chatCaller.wallTime(), due);
             if (left.isPositive()) {
-                next = NextTurn.earlierOf(next, chatCaller.now().plus(left));
+                next = Comparators.min(next, chatCaller.now().plus(left));
             } else {
                 var until = remind(card);
                 if (until.isEmpty()) {
                     openCards.remove(card.run());
                     return chatCaller.now();
                 }
-                next = NextTurn.earlierOf(next, until.get());
+                next = Comparators.min(next, until.get());
             }
         }
         return next;

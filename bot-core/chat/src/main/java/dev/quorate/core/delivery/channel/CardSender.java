@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
 import dev.quorate.core.delivery.chat.ChatRenderer;
@@ -201,7 +202,7 @@ final class CardSender<M> {
                 if (!turn.isAfter(chatCaller.now())) {
                     return turn;
                 }
-                next = NextTurn.earlierOf(next, turn);
+                next = Comparators.min(next, turn);
             }
         }
         return next;

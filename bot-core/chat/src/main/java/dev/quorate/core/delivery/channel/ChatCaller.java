@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
 import dev.quorate.core.delivery.chat.ChatDialect;
@@ -121,7 +122,7 @@ public final class ChatCaller<M> {
             if (isPaused()) {
                 return pausedUntil();
             }
-            next = NextTurn.earlierOf(next, sender.get());
+            next = Comparators.min(next, sender.get());
             if (!next.isAfter(now())) {
                 break;
             }
@@ -254,9 +255,10 @@ public final class ChatCaller<M> {
     }
 
     private Instant nextUploadAt() {
-        return laterOf(
+        return Comparators.max(
                 uploadBackoff.pausedUntil(),
-                laterOf(postLimiter.nextAllowedAt(now()), limits.uploads().nextAllowedAt(now())));
+                Comparators.max(
+                        postLimiter.nextAllowedAt(now()), limits.uploads().nextAllowedAt(now())));
     }
 
     /// Returns empty if the file may be uploaded now.
@@ -395,9 +397,5 @@ public final class ChatCaller<M> {
 
     private <T> Resolved<T> retryAt(Instant time) {
         return new Result.Later<>(Duration.between(now(), time));
-    }
-
-    private static Instant laterOf(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
@@ -111,12 +112,12 @@ final class HostLogSender<M> {
             if (!turn.isAfter(chatCaller.now())) {
                 return turn;
             }
-            next = NextTurn.earlierOf(next, turn);
+            next = Comparators.min(next, turn);
         }
         var over = pendingLogs.stream()
                 .filter(PendingHostLog::hasStepEnded)
                 .takeWhile(log -> log.isFinished || isLate(log))
                 .toList();
-        return over.isEmpty() ? next : NextTurn.earlierOf(next, fileUploader.sendNext(over, pendingLogs::removeAll));
+        return over.isEmpty() ? next : Comparators.min(next, fileUploader.sendNext(over, pendingLogs::removeAll));
     }
 }

@@ -7,8 +7,4 @@ public final class NextTurn {
     public static final Instant NEVER = Instant.MAX;
 
     private NextTurn() {}
-
-    public static Instant earlierOf(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
-    }
 }
