@@ -56,7 +56,7 @@ final class LimitedSessionController implements SessionController {
                     return;
                 }
                 startLimiter.refund();
-                clock.pause(Reconnector.backoffAfter(tries));
+                clock.pause(Reconnector.BACKOFF.pauseAfter(tries));
             }
         } catch (InterruptedException _) {
             LOG.debug("a session is not begun any more");

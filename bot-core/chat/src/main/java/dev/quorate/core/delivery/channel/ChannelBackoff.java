@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import dev.quorate.core.delivery.chat.Backoff;
 import dev.quorate.core.delivery.chat.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +11,7 @@ import org.slf4j.LoggerFactory;
 /// Tracks whether one channel's sender can reach the chat, and how long to back off when it cannot.
 final class ChannelBackoff {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelBackoff.class);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
     private static final Duration REFUSAL_PAUSE = Duration.ofMinutes(1);
 
     /// An outage lasts from the first call that failed to the first that did not, by the wall clock.
@@ -54,9 +54,7 @@ final class ChannelBackoff {
             downSince = Optional.of(wallTime);
             LOG.warn("{} was not reached for {}: {}; what is to be told waits", chat, channel, why);
         }
-        var pause = FIRST_PAUSE.multipliedBy(1L << Math.min(failures, 4));
-        failures++;
-        return pauseFor(now, pause.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause);
+        return pauseFor(now, BACKOFF.pauseAfter(++failures));
     }
 
     /// Returns when to retry after a refusal that only a person can fix.

@@ -1,16 +1,13 @@
 package dev.quorate.core.delivery.channel;
 
+import dev.quorate.core.delivery.chat.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 
 /// The pause after failed uploads. Files can go to another host than messages, and a proxy can block only that one.
 /// So a failed upload pauses uploads, not the channel.
 final class UploadBackoff {
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-
-    /// The pause doubles this often, up to 64 s.
-    private static final int MAX_DOUBLINGS = 6;
-
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final int FAILURES_TO_BLOCK = 4;
 
     private int failures;
@@ -21,7 +18,7 @@ final class UploadBackoff {
     }
 
     void onFailure(Instant now) {
-        pausedUntil = now.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(failures++, MAX_DOUBLINGS)));
+        pausedUntil = now.plus(BACKOFF.pauseAfter(++failures));
     }
 
     void resetFailures() {

@@ -10,10 +10,9 @@ import org.slf4j.LoggerFactory;
 /// Keeps the inbound connection of a chat up. It owns the thread and the state of the connection, and repeats calls
 /// until the chat answers, with growing waits of at most a minute.
 public final class Reconnector {
-    private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    public static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofMinutes(1));
 
+    private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
     private static final Duration MIN_STABLE_UPTIME = Duration.ofSeconds(30);
 
     private final String chat;
@@ -83,8 +82,8 @@ public final class Reconnector {
                 }
                 case Result.Later<T>(var wait) ->
                     reportAndWait(wait, "it asks me to wait for " + wait.toSeconds() + " s");
-                case Result.Unreached<T>(var why) -> reportAndWait(backoffAfter(tries), why);
-                case Result.Unknown<T>(var why) -> reportAndWait(backoffAfter(tries), why);
+                case Result.Unreached<T>(var why) -> reportAndWait(BACKOFF.pauseAfter(tries), why);
+                case Result.Unknown<T>(var why) -> reportAndWait(BACKOFF.pauseAfter(tries), why);
             }
         }
     }
@@ -99,7 +98,7 @@ public final class Reconnector {
     public <T> T retryUntilAllowed(Supplier<Result<T>> call) throws InterruptedException {
         var answer = retryUntilAnswered(call);
         while (answer.isEmpty()) {
-            clock.pause(MAX_PAUSE);
+            clock.pause(BACKOFF.longest());
             answer = retryUntilAnswered(call);
         }
         return answer.get();
@@ -108,17 +107,12 @@ public final class Reconnector {
     /// Waits longer with each failed try, and not at all if none failed.
     public void backOff(int tries) throws InterruptedException {
         if (tries > 0) {
-            clock.pause(backoffAfter(tries));
+            clock.pause(BACKOFF.pauseAfter(tries));
         }
     }
 
     /// Returns the number of failed tries after a session has ended. A short session counts as one more.
     public static int countFailedTries(int before, Duration uptime) {
         return uptime.compareTo(MIN_STABLE_UPTIME) >= 0 ? 0 : before + 1;
-    }
-
-    public static Duration backoffAfter(int tries) {
-        var wait = FIRST_PAUSE.multipliedBy(1L << Math.min(tries - 1, 10));
-        return wait.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : wait;
     }
 }
