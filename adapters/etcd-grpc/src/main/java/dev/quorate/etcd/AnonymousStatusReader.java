@@ -7,11 +7,9 @@ import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.versions.Version;
-import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.AuthTokens;
-import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.GrpcDeadlines;
-import dev.quorate.etcd.connection.TlsContextCache;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -24,26 +22,21 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.regex.Pattern;
 
 /// The status of a member, from what it tells without a login. Since 3.4.42, 3.5.28 and 3.6 Status needs a token, and
 /// without a quorum nobody gets one. The ids, the term and the revision are in the header with which etcd refuses a
 /// watch; the rest is in `/metrics`. Neither names the leader.
-record AnonymousStatusReader(TlsContextCache trust, Optional<SshTunnelPort> tunnel, ExecutorService threads) {
+record AnonymousStatusReader(EtcdHttpClient client) {
     private static final Pattern VERSION =
             Pattern.compile("^etcd_server_version\\{server_version=\"([^\"]+)\"", Pattern.MULTILINE);
 
     /// Empty if a part is missing, as on a port that serves only gRPC.
     Optional<Status> readStatus(Channel channel, Url endpoint, Deadline deadline) {
-        try (var http = EtcdHttpConnection.open(
-                endpoint, trust, tunnel, Optional.empty(), threads, GrpcDeadlines.remaining(deadline))) {
+        try (var http = client.open(endpoint, Optional.empty(), GrpcDeadlines.remaining(deadline))) {
             var header = readWatchHeader(channel, deadline);
             return readStatus(header, http.get("/metrics").body());
         } catch (IOException | StatusRuntimeException _) {
-            return Optional.empty();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
             return Optional.empty();
         }
     }

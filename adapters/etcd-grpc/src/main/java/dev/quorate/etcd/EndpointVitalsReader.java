@@ -11,9 +11,9 @@ import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.port.Clock;
 import dev.quorate.etcd.connection.BotCertificateFiles;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
 import dev.quorate.etcd.connection.GrpcDeadlines;
-import dev.quorate.etcd.connection.IdleSockets;
 import dev.quorate.etcd.connection.PortProbe;
 import dev.quorate.etcd.connection.TlsContextCache;
 import io.grpc.Deadline;
@@ -29,16 +29,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Reads the parts of an endpoint's vitals side by side, each over a connection of its own. Through a costly tunnel
-/// there is `idle`, and the requests over HTTP take turns on one connection.
+/// the requests over HTTP take turns on one connection.
 record EndpointVitalsReader(
         EtcdAccess access,
-        TlsContextCache trust,
+        EtcdHttpClient httpClient,
         RootRoleProbe rootCheck,
         KeyspaceReader contents,
         DeadlineExecutor executor,
         Clock clock,
-        AtomicReference<Optional<BotCertificateFiles>> lastFiles,
-        Optional<IdleSockets> idle) {
+        AtomicReference<Optional<BotCertificateFiles>> lastFiles) {
 
     Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = GrpcDeadlines.after(within);
@@ -47,7 +46,7 @@ record EndpointVitalsReader(
         var keys =
                 startIfWanted(counts, () -> contents.readKeyHistory(endpoint, awaitMetrics(metrics, within), deadline));
         var gateway = startIfWanted(parts.contains(Vitals.Part.GATEWAY), () -> {
-            if (idle.isPresent()) {
+            if (httpClient.sharesConnections()) {
                 var _ = awaitMetrics(metrics, within);
             }
             return hasGateway(endpoint, within);
@@ -103,7 +102,7 @@ record EndpointVitalsReader(
     }
 
     /// etcd asks for no login here.
-    private Optional<Metrics> readMetrics(Url endpoint, Duration within) throws InterruptedException {
+    private Optional<Metrics> readMetrics(Url endpoint, Duration within) {
         try (var http = connect(endpoint, within)) {
             var text = http.getLarge("/metrics").body();
             return Metrics.parse(clock.now(), text);
@@ -113,9 +112,9 @@ record EndpointVitalsReader(
     }
 
     /// Asks what Patroni asks first. A gateway that wants a login is there too.
-    private Optional<Boolean> hasGateway(Url endpoint, Duration within) throws InterruptedException {
+    private Optional<Boolean> hasGateway(Url endpoint, Duration within) {
         try (var http = connect(endpoint, within)) {
-            var answer = http.send("POST", "/v3/cluster/member/list", "{}");
+            var answer = http.query("/v3/cluster/member/list", "{}");
             return Optional.of(answer.status() != 404);
         } catch (IOException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();
@@ -123,7 +122,7 @@ record EndpointVitalsReader(
     }
 
     /// etcd shows its command line without a login.
-    private Optional<Launch> readLaunch(Url endpoint, Duration within) throws InterruptedException {
+    private Optional<Launch> readLaunch(Url endpoint, Duration within) {
         try (var http = connect(endpoint, within)) {
             var words = new ArrayList<String>();
             http.get("/debug/vars").json().path("cmdline").forEach(word -> words.add(word.asText()));
@@ -134,7 +133,7 @@ record EndpointVitalsReader(
     }
 
     /// Only a leader has a `progress`. etcd 2 and 3.3 call the state `ProgressStateReplicate`.
-    private Optional<Contents.Followers> readFollowers(Url endpoint, Duration within) throws InterruptedException {
+    private Optional<Contents.Followers> readFollowers(Url endpoint, Duration within) {
         try (var http = connect(endpoint, within)) {
             var known = new HashSet<MemberId>();
             var replicating = new HashSet<MemberId>();
@@ -156,11 +155,7 @@ record EndpointVitalsReader(
     }
 
     private EtcdHttpConnection connect(Url endpoint, Duration within) {
-        if (idle.isPresent()) {
-            return EtcdHttpConnection.reuse(
-                    endpoint, trust, access.tunnel().orElseThrow(), Optional.empty(), idle.get(), within);
-        }
-        return EtcdHttpConnection.open(endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within);
+        return httpClient.openForReads(endpoint, Optional.empty(), within);
     }
 
     private <T> Future<Optional<T>> startIfWanted(boolean wanted, Callable<Optional<T>> part) {

@@ -55,7 +55,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     public EtcdApiRouter(EtcdAccess access, Clock clock) {
         grpc = new GrpcEtcd(access, clock);
-        http = new HttpEtcd(access, clock, grpc.idleSockets());
+        http = new HttpEtcd(access, clock, grpc.httpClient());
         tunnel = access.tunnel();
         credentials = access.remote();
         this.clock = clock;

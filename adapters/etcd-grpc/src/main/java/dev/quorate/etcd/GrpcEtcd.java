@@ -19,8 +19,8 @@ import dev.quorate.core.port.KeyValueReader;
 import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.GrpcDialer;
-import dev.quorate.etcd.connection.IdleSockets;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import dev.quorate.etcd.snapshot.RestoreCopyWriter;
@@ -53,7 +53,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final SnapshotDirectory snapshotDirectory;
     private final AuthTokens authTokens;
     private final SnapshotLoginVerifier snapshotLogins;
-    private final Optional<IdleSockets> idleSockets;
+    private final EtcdHttpClient httpClient;
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
         executor = new DeadlineExecutor("etcd-", clock);
@@ -62,30 +62,21 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
         snapshotLogins = new SnapshotLoginVerifier(access);
         authTokens = new AuthTokens(access.login(), dialer, executor.threads());
-        var anonymous = new AnonymousStatusReader(contextCache, access.tunnel(), executor.threads());
-        observer = new GrpcMemberObserver(dialer, authTokens, anonymous);
+        httpClient = new EtcdHttpClient(contextCache, access.tunnel());
+        observer = new GrpcMemberObserver(dialer, authTokens, new AnonymousStatusReader(httpClient));
         hashReader = new KvHashReader(authTokens);
 
         rootCheck = new RootRoleProbe(authTokens);
         var contents = new KeyspaceReader(dialer, authTokens, access.snapshotDirectory());
-        idleSockets = dialer.isCostlyToDial() ? Optional.of(new IdleSockets()) : Optional.empty();
         vitalsReader = new EndpointVitalsReader(
-                access,
-                contextCache,
-                rootCheck,
-                contents,
-                executor,
-                clock,
-                new AtomicReference<>(Optional.empty()),
-                idleSockets);
+                access, httpClient, rootCheck, contents, executor, clock, new AtomicReference<>(Optional.empty()));
         loginProbe = new LoginProbe(dialer, authTokens, vitalsReader);
         restoreCopies = new RestoreCopyWriter(access, snapshotDirectory);
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 
-    /// The connections that reads over HTTP share. Empty unless the tunnel is costly to open.
-    Optional<IdleSockets> idleSockets() {
-        return idleSockets;
+    EtcdHttpClient httpClient() {
+        return httpClient;
     }
 
     @Override

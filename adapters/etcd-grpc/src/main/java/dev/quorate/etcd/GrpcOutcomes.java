@@ -50,7 +50,10 @@ final class GrpcOutcomes {
 
     /// Maps a failure while connecting or logging in. At most a login was sent, so the outcome is never unknown.
     static CallOutcome notSent(Throwable thrown, Url via, Duration within) {
-        var why = NoAnswerCause.of(thrown, via, within);
+        return notSent(NoAnswerCause.of(thrown, via, within), via);
+    }
+
+    static CallOutcome notSent(NoAnswerCause why, Url via) {
         return switch (why.kind()) {
             case TLS, DENIED ->
                 new Refused("I could not connect to " + via + ": " + why.clause() + "; nothing was sent.");

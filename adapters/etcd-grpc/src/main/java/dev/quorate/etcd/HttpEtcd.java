@@ -15,10 +15,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.KeyValueReader;
-import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.EtcdAccess;
-import dev.quorate.etcd.connection.EtcdHttpConnection;
-import dev.quorate.etcd.connection.IdleSockets;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
@@ -34,28 +32,23 @@ import java.util.function.Function;
 final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final Clock clock;
     private final Optional<EtcdAccess.Login> login;
-    private final TlsContextCache contextCache;
-    private final Optional<SshTunnelPort> tunnel;
+    private final EtcdHttpClient client;
     private final DeadlineExecutor executor;
     private final V2StoreReader storeReader;
 
-    HttpEtcd(EtcdAccess access, Clock clock, Optional<IdleSockets> idle) {
+    HttpEtcd(EtcdAccess access, Clock clock, EtcdHttpClient client) {
         this.clock = clock;
         login = access.login();
-        tunnel = access.tunnel();
-        contextCache = new TlsContextCache(access.tls());
+        this.client = client;
         executor = new DeadlineExecutor("etcd-v2-", clock);
-        storeReader = new V2StoreReader(
-                executor,
-                (endpoint, deadline) -> idle.map(sockets -> EtcdHttpConnection.reuse(
-                                endpoint, contextCache, tunnel.orElseThrow(), login, sockets, deadline))
-                        .orElseGet(() -> connect(endpoint, deadline)));
+        storeReader =
+                new V2StoreReader(executor, (endpoint, deadline) -> client.openForReads(endpoint, login, deadline));
     }
 
     /// Returns the endpoint's version. Empty if no etcd reports one in time.
     Optional<ReportedVersion> readVersion(Url endpoint, Duration deadline) {
         return executor.runWithin(deadline, () -> {
-                    try (var http = connect(endpoint, deadline)) {
+                    try (var http = client.open(endpoint, login, deadline)) {
                         return ReportedVersion.parse(http.get("/version"));
                     } catch (IOException | TlsContextCache.UnusableFilesException e) {
                         return Optional.<ReportedVersion>empty();
@@ -67,7 +60,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         DeadlineExecutor.ObservationTask reader = () -> {
-            try (var http = connect(endpoint, deadline)) {
+            try (var http = client.open(endpoint, login, deadline)) {
                 return new V2MemberObserver(http, clock, deadline).observe();
             }
         };
@@ -87,7 +80,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     @Override
     public DataHash readV2Hash(Url endpoint, long upToIndex, Duration deadline) {
         Callable<DataHash> hashing = () -> {
-            try (var http = connect(endpoint, deadline)) {
+            try (var http = client.open(endpoint, login, deadline)) {
                 return V2KeyHasher.hash(http, upToIndex);
             } catch (IOException | TlsContextCache.UnusableFilesException e) {
                 return new DataHash.Failed(
@@ -181,8 +174,8 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     private CallOutcome sendChange(EtcdCall call, String method, String path, String body, Url via, Duration deadline) {
         return executor.runWithin(deadline, () -> {
-                    try (var http = connect(via, deadline)) {
-                        return V2Outcomes.of(http.send(method, path, body), call);
+                    try (var http = client.open(via, login, deadline)) {
+                        return V2Outcomes.of(http.change(method, path, body), call);
                     } catch (IOException e) {
                         return V2Outcomes.fromException(e, via, deadline);
                     } catch (TlsContextCache.UnusableFilesException e) {
@@ -190,10 +183,6 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
                     }
                 })
                 .orElseGet(() -> GrpcOutcomes.timedOut(deadline));
-    }
-
-    private EtcdHttpConnection connect(Url endpoint, Duration deadline) {
-        return EtcdHttpConnection.open(endpoint, contextCache, tunnel, login, executor.threads(), deadline);
     }
 
     private static String peerUrlsJson(Url peerUrl) {

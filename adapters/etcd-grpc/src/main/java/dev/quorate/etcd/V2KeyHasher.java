@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.quorate.core.cluster.data.DataHash;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
+import dev.quorate.etcd.connection.EtcdHttpResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -33,13 +34,14 @@ final class V2KeyHasher {
 
     private V2KeyHasher() {}
 
-    static DataHash hash(EtcdHttpConnection http, long upToIndex) throws IOException, InterruptedException {
-        var answer = http.stream(ALL_KEYS_PATH);
-        try (var parser = JSON.createParser(answer.body())) {
-            if (answer.statusCode() != 200) {
-                return new DataHash.Unable("it answers a request for its v2 keys with status " + answer.statusCode());
+    static DataHash hash(EtcdHttpConnection http, long upToIndex) throws IOException {
+        try (var answer = http.stream(ALL_KEYS_PATH);
+                var parser = JSON.createParser(answer.body().byteStream())) {
+            if (answer.code() != 200) {
+                return new DataHash.Unable("it answers a request for its v2 keys with status " + answer.code());
             }
-            var index = answer.headers().firstValueAsLong("X-Etcd-Index").orElse(0);
+            var index = EtcdHttpResponse.readNumber(answer.headers(), "X-Etcd-Index")
+                    .orElse(0);
             parser.nextToken();
             return new DataHash.Hashed(index, 0, sumUp(parser, upToIndex) & UINT32_MASK);
         } catch (StreamConstraintsException _) {

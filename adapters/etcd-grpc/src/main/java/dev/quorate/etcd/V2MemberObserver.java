@@ -16,7 +16,7 @@ import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.EtcdHttpConnection;
 import dev.quorate.etcd.connection.EtcdHttpResponse;
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +43,11 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
         }
         var id = MemberId.parse(readStatistics().json().path("id").asText())
                 .orElseThrow(() -> notAMember("does not say which member it is"));
-        var store = requireAccess(http.send("HEAD", "/v2/keys/", ""));
+        var store = requireAccess(http.head("/v2/keys/"));
         var index = store.numberHeader("X-Raft-Index").orElseThrow(() -> notAMember("answers without an index"));
         var reading = readFromQuorum();
         // The term is that of the last applied entry. After a start, it is outdated until the quorum read has ended.
-        var term =
-                (reading instanceof Current ? http.send("HEAD", "/v2/keys/", "") : store).numberHeader("X-Raft-Term");
+        var term = (reading instanceof Current ? http.head("/v2/keys/") : store).numberHeader("X-Raft-Term");
         var status = new Status(
                 store.clusterId(),
                 id,
@@ -80,23 +79,23 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     }
 
     /// Returns the leader that raft currently knows. The leader in the statistics can be stale.
-    private MemberId readLeader() throws IOException, InterruptedException {
+    private MemberId readLeader() throws IOException {
         var answer = http.get("/v2/members/leader");
         var id = answer.json().path("id").asText();
         return answer.isSuccess() ? MemberId.parse(id).orElse(MemberId.NOBODY) : MemberId.NOBODY;
     }
 
-    private Reading readFromQuorum() throws IOException, InterruptedException {
+    private Reading readFromQuorum() throws IOException {
         try {
             return readCurrentMembers(http.get(QUORUM_READ_PATH, LOCAL_MEMBERS_TIME));
-        } catch (HttpTimeoutException _) {
+        } catch (InterruptedIOException _) {
             return new NotCurrent(
                     "it cannot read from a quorum within " + Amounts.duration(within), readLocalMembers());
         }
     }
 
     /// Lists the members after the quorum read. "Key not found" counts as a successful read.
-    private Reading readCurrentMembers(EtcdHttpResponse probe) throws IOException, InterruptedException {
+    private Reading readCurrentMembers(EtcdHttpResponse probe) throws IOException {
         var revision = requireAccess(probe).numberHeader("X-Etcd-Index");
         if ((!probe.isSuccess() && probe.status() != 404) || revision.isEmpty()) {
             return new NotCurrent(
@@ -109,7 +108,7 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     }
 
     /// Returns the member list that this member has applied locally, which may be stale.
-    private List<Member> readLocalMembers() throws InterruptedException {
+    private List<Member> readLocalMembers() {
         try {
             return parseMembers(http.get("/v2/members"));
         } catch (IOException _) {

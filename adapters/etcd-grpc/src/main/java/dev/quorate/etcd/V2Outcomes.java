@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.CallOutcome.Done;
 import dev.quorate.core.port.CallOutcome.Refused;
@@ -8,9 +9,9 @@ import dev.quorate.core.port.CallOutcome.Unknown;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.EtcdHttpResponse;
+import dev.quorate.etcd.connection.NoAnswerCause;
 import java.io.IOException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpTimeoutException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -42,13 +43,14 @@ final class V2Outcomes {
         };
     }
 
+    /// A tunnel may report a refusal only at the first read, when the request seems to be on its way.
     static CallOutcome fromException(IOException thrown, Url via, Duration within) {
         var failure = CallFailure.of(thrown);
         if (failure.isNeverSent()
-                || failure.findCause(HttpConnectTimeoutException.class).isPresent()) {
-            return GrpcOutcomes.notSent(thrown, via, within);
+                || failure.findCause(HttpClients.NotSentException.class).isPresent()) {
+            return GrpcOutcomes.notSent(NoAnswerCause.ofHttpFailure(thrown, within), via);
         }
-        return failure.findCause(HttpTimeoutException.class).isPresent()
+        return thrown instanceof InterruptedIOException
                 ? GrpcOutcomes.timedOut(within)
                 : new Unknown("the connection broke before an answer came");
     }

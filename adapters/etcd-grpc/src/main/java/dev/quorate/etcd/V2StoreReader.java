@@ -12,15 +12,16 @@ import dev.quorate.etcd.connection.EtcdHttpResponse;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.TlsContextCache;
 import io.grpc.Deadline;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.zip.CRC32C;
 
@@ -93,7 +94,7 @@ final class V2StoreReader {
                                 store,
                                 status.term(),
                                 current.map(Reading::recheck).orElse(GrpcDeadlines.after(RECHECK_INTERVAL)));
-                    } catch (HttpTimeoutException _) {
+                    } catch (InterruptedIOException _) {
                         return toFailedReading(afterTimeout, status);
                     } catch (IOException | TlsContextCache.UnusableFilesException _) {
                         return toFailedReading(afterFailure, status);
@@ -115,7 +116,7 @@ final class V2StoreReader {
             Optional<V2Store> known,
             boolean isOnlyStore,
             boolean decidesPresence)
-            throws IOException, InterruptedException {
+            throws IOException {
         var lists = known.map(last -> last.topLevel().isPresent()).orElse(true);
         var listing = lists ? listTopLevel(http) : Optional.<EtcdHttpResponse>empty();
         var answer = listing.isPresent() ? listing.get() : http.get(TOP_LEVEL_PATH + AuthTokens.PROBE_KEY);
@@ -137,7 +138,7 @@ final class V2StoreReader {
     }
 
     /// Empty if the answer is too long. Any other failure repeats itself at the next request.
-    private static Optional<EtcdHttpResponse> listTopLevel(EtcdHttpConnection http) throws InterruptedException {
+    private static Optional<EtcdHttpResponse> listTopLevel(EtcdHttpConnection http) {
         try {
             return Optional.of(http.get(TOP_LEVEL_PATH));
         } catch (IOException _) {
@@ -156,15 +157,15 @@ final class V2StoreReader {
     }
 
     /// A key that is hidden or was deleted again counts too.
-    private boolean reportsWrite(EtcdHttpConnection http, Duration within) throws IOException, InterruptedException {
-        var body = http.stream(FIRST_WRITE_PATH).body();
-        var firstByte = executor.threads().submit(() -> body.read());
-        try {
-            return GrpcDeadlines.await(firstByte, GrpcDeadlines.after(within)) >= 0;
-        } catch (StatusRuntimeException _) {
-            return false;
-        } finally {
-            firstByte.cancel(true);
+    private static boolean reportsWrite(EtcdHttpConnection http, Duration within) throws IOException {
+        try (var watch = http.stream(FIRST_WRITE_PATH)) {
+            var events = watch.body().source();
+            events.timeout().timeout(within.toNanos(), TimeUnit.NANOSECONDS);
+            try {
+                return !events.exhausted();
+            } catch (SocketTimeoutException _) {
+                return false;
+            }
         }
     }
 }

@@ -23,7 +23,7 @@ final class V2WriteDetector {
 
     /// A watch from the first index.
     interface Watch {
-        boolean reportsWithin(Duration time) throws IOException, InterruptedException;
+        boolean reportsWithin(Duration time) throws IOException;
     }
 
     /// No key was written up to this index.
@@ -39,7 +39,7 @@ final class V2WriteDetector {
     /// - `known`: the last reading, unless the member may have restarted since
     /// - `decidesPresence`: whether the member has no other data, so that a miss would make it look empty
     boolean hasAnyWrite(Url endpoint, long index, Optional<V2Store> known, boolean decidesPresence, Watch watch)
-            throws IOException, InterruptedException {
+            throws IOException {
         var earlier = known.filter(last -> last.index() > 0 && last.index() <= index);
         if (earlier.filter(V2Store::hasKeys).isPresent()) {
             return true;

@@ -15,7 +15,9 @@ import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.SharedEventLoops;
+import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,7 +178,10 @@ final class EtcdApiRouterTest {
     void a_proxy_of_that_age_is_no_member_whoever_it_asks() {
         var proxy = cluster.proxy();
         Listening.await(proxy);
-        try (var http = new HttpEtcd(access(Optional.empty()), clock, Optional.empty())) {
+        try (var http = new HttpEtcd(
+                access(Optional.empty()),
+                clock,
+                new EtcdHttpClient(new TlsContextCache(Optional.empty()), Optional.empty()))) {
             assertThat(http.observe(proxy, Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,

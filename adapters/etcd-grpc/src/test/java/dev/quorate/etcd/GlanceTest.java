@@ -17,14 +17,12 @@ import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.SharedEventLoops;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -79,7 +77,8 @@ final class GlanceTest {
             throws InterruptedException {
         start(2);
         etcd.close();
-        etcd = connect(Optional.empty(), tunneled ? Optional.of(new PlainTunnel(false)) : Optional.empty());
+        etcd = connect(
+                Optional.empty(), tunneled ? Optional.of(new PlainTunnel(false, member.host())) : Optional.empty());
         awaitRead(member);
         cluster.killMember(0);
         awaitDisconnect();
@@ -218,7 +217,7 @@ final class GlanceTest {
         awaitRead(member);
         Users.require(member);
         etcd.close();
-        var tunnel = new PlainTunnel(true);
+        var tunnel = new PlainTunnel(true, member.host());
         etcd = connect(Optional.of(Users.ROOT), Optional.of(tunnel));
 
         diagnose();
@@ -261,7 +260,7 @@ final class GlanceTest {
     private PlainTunnel connectThrough(boolean isCostly) {
         awaitRead(member);
         etcd.close();
-        var tunnel = new PlainTunnel(isCostly);
+        var tunnel = new PlainTunnel(isCostly, member.host());
         etcd = connect(Optional.empty(), Optional.of(tunnel));
         return tunnel;
     }
@@ -284,42 +283,5 @@ final class GlanceTest {
                 () -> Optional.of(etcd.poll(endpoint, Await.DEADLINE))
                         .filter(view -> view instanceof EndpointView.Answered answered
                                 && answered.reading() instanceof EndpointView.Current));
-    }
-
-    private static final class PlainTunnel implements SshTunnelPort {
-        private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-        private final boolean isCostly;
-
-        PlainTunnel(boolean isCostly) {
-            this.isCostly = isCostly;
-        }
-
-        @Override
-        public boolean isCostlyToOpen() {
-            return isCostly;
-        }
-
-        @Override
-        public Url remoteUrl(Url endpoint) {
-            return endpoint;
-        }
-
-        @Override
-        public void awaitLogins(Url endpoint) {}
-
-        @Override
-        public Socket open(Url endpoint, Duration deadline) throws IOException {
-            var socket = new Socket(InetAddress.getLoopbackAddress(), endpoint.port());
-            sockets.add(socket);
-            return socket;
-        }
-
-        @Override
-        public Optional<String> findFailure(Url endpoint) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -14,7 +14,9 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.SharedEventLoops;
+import dev.quorate.etcd.connection.TlsContextCache;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,7 +52,7 @@ final class HttpEtcdTest extends EtcdV2Contract {
                         Optional.empty(),
                         Optional::empty),
                 clock,
-                Optional.empty());
+                new EtcdHttpClient(new TlsContextCache(Optional.empty()), Optional.empty()));
     }
 
     @AfterEach

@@ -12,7 +12,9 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.SharedEventLoops;
+import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -108,7 +110,7 @@ final class HttpLoginTest {
                         Optional.empty(),
                         Optional::empty),
                 clock,
-                Optional.empty());
+                new EtcdHttpClient(new TlsContextCache(Optional.empty()), Optional.empty()));
     }
 
     private void put(String what, String json) throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.FreePorts;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.etcd.connection.TlsContextCache;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -146,20 +146,19 @@ final class LoginInRepairTest {
         start(1);
         Users.require(first);
         var real = until(bot(), first, LoginInRepairTest::isCurrent).status();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            RawGrpc.to(first, channel -> {
-                var told = new AnonymousStatusReader(new TlsContextCache(Optional.empty()), Optional.empty(), threads)
-                        .readStatus(channel, first, GrpcDeadlines.after(Await.DEADLINE))
-                        .orElseThrow();
-                assertThat(told)
-                        .usingRecursiveComparison()
-                        .ignoringFields("leader", "raftIndex", "appliedIndex", "dbBytes", "dbInUseBytes")
-                        .isEqualTo(real);
-                assertThat(told.leader()).isEqualTo(MemberId.NOBODY);
-                assertThat(told.raftIndex()).isBetween(real.raftIndex(), real.raftIndex() + 2);
-                assertThat(told.dbBytes()).isGreaterThanOrEqualTo(real.dbBytes());
-            });
-        }
+        RawGrpc.to(first, channel -> {
+            var told = new AnonymousStatusReader(
+                            new EtcdHttpClient(new TlsContextCache(Optional.empty()), Optional.empty()))
+                    .readStatus(channel, first, GrpcDeadlines.after(Await.DEADLINE))
+                    .orElseThrow();
+            assertThat(told)
+                    .usingRecursiveComparison()
+                    .ignoringFields("leader", "raftIndex", "appliedIndex", "dbBytes", "dbInUseBytes")
+                    .isEqualTo(real);
+            assertThat(told.leader()).isEqualTo(MemberId.NOBODY);
+            assertThat(told.raftIndex()).isBetween(real.raftIndex(), real.raftIndex() + 2);
+            assertThat(told.dbBytes()).isGreaterThanOrEqualTo(real.dbBytes());
+        });
     }
 
     @Test

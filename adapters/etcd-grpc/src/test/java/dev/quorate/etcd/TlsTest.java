@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.ClusterState;
@@ -17,6 +18,8 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.EtcdHttpClient;
+import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.PemSource;
 import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.etcd.connection.TlsContextCache;
@@ -99,6 +102,21 @@ final class TlsTest {
             assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Silent.class);
             clients.removeFirst();
             assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        }
+    }
+
+    @Test
+    void over_http_the_certificate_must_be_for_the_far_end_of_a_tunnel() throws IOException {
+        var trust = new TlsContextCache(tls(ours.ca(), ours));
+        var otherName = new Url("https", "localhost", endpoint().port());
+        var toTheRightName = new EtcdHttpClient(trust, Optional.of(new PlainTunnel(false, "127.0.0.1")));
+        var toAWrongName = new EtcdHttpClient(trust, Optional.of(new PlainTunnel(false, "far.example")));
+        try (var right = toTheRightName.open(otherName, Optional.empty(), Await.DEADLINE);
+                var wrong = toAWrongName.open(endpoint(), Optional.empty(), Await.DEADLINE)) {
+            assertThat(right.get("/version").body()).contains("etcdserver");
+            assertThat(NoAnswerCause.ofHttpFailure(catchThrowable(() -> wrong.get("/version")), Await.DEADLINE)
+                            .clause())
+                    .isEqualTo("its certificate is not for this address");
         }
     }
 

@@ -2,9 +2,9 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.port.ContainerShell;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ReadySignal;
 import dev.quorate.host.ssh.ScriptRunner;
 import dev.quorate.host.ssh.SshConnection;
@@ -47,8 +47,7 @@ record ContainerScriptRunner(ContainerShell shell) implements ScriptRunner {
             case ContainerShell.Lost(var why, var isTimeout) ->
                 new ScriptOutcome.Lost(isTimeout ? Obstacle.TIMEOUT : Obstacle.KUBERNETES_API, why);
             case ContainerShell.Exited _
-            when isAction && out.size() == 0 && sending.remaining().isZero() ->
-                notBegun("my command did not start in time");
+            when isAction && out.size() == 0 && sending.isOver() -> notBegun("my command did not start in time");
             case ContainerShell.Exited(var status, var err) ->
                 new ScriptOutcome.Exited(
                         status, out.toString(StandardCharsets.UTF_8), err, Duration.ofNanos(System.nanoTime() - start));

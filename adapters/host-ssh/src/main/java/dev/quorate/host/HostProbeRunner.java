@@ -1,12 +1,12 @@
 package dev.quorate.host;
 
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ScriptRunner;
 import dev.quorate.host.wal.WalCache;
 import dev.quorate.host.wal.WalReader;

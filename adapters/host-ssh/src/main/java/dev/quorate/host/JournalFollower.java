@@ -2,13 +2,13 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.HostReader.JournalTail;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptLineReader;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.SshConnection;
 import dev.quorate.host.ssh.StreamDrainer;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ScriptRunner;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.script.HostScript;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ScriptRunner;
 import dev.quorate.host.ssh.StreamDrainer;
 import java.time.Duration;

@@ -2,23 +2,19 @@ package dev.quorate.kubernetes;
 
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.pods.StatefulSetName;
+import dev.quorate.core.network.Sockets;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.SshTunnelPort;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// Connects directly to a member with a short name such as `etcd-0.etcd`, which resolves only in its own namespace.
@@ -89,37 +85,18 @@ public final class ShortNameDialer implements SshTunnelPort {
 
     @Override
     public Socket open(Url endpoint, Duration deadline) throws IOException {
-        var started = System.nanoTime();
-        var address = new InetSocketAddress(resolve(endpoint, deadline), endpoint.port());
-        var left = deadline.minusNanos(System.nanoTime() - started);
-        var socket = new Socket(Proxy.NO_PROXY);
-        try {
-            socket.setTcpNoDelay(true);
-            socket.connect(address, Math.clamp(left.toMillis(), 1, Integer.MAX_VALUE));
-            return socket;
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
+        var until = Deadline.afterExactly(deadline);
+        var address = new InetSocketAddress(resolve(endpoint, until), endpoint.port());
+        return Sockets.connectDirectly(address, until.remainingMillis());
     }
 
     /// A lookup cannot be interrupted and would occupy the carrier of a virtual thread, so it has a real one.
-    private InetAddress resolve(Url endpoint, Duration deadline) throws IOException {
+    private InetAddress resolve(Url endpoint, Deadline until) throws IOException {
         var lookup = new FutureTask<>(() -> listNamesToTry(endpoint).stream()
                 .flatMap(name -> findAddress(name).stream())
                 .findFirst());
         Thread.ofPlatform().daemon().name("resolve-" + endpoint.host()).start(lookup);
-        try {
-            return lookup.get(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                    .orElseThrow(() -> new UnknownHostException(endpoint.host()));
-        } catch (TimeoutException _) {
-            throw new SocketTimeoutException("DNS did not answer in time");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
-        } catch (ExecutionException e) {
-            throw new IOException("the lookup of " + endpoint.host() + " failed", e);
-        }
+        return until.await(lookup).orElseThrow(() -> new UnknownHostException(endpoint.host()));
     }
 
     private Optional<InetAddress> findAddress(String name) {

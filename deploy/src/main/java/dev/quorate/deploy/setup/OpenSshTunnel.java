@@ -1,16 +1,13 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.network.VirtualSocket;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.ssh.SshTunnel;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
-import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -81,50 +78,34 @@ final class OpenSshTunnel implements SshTunnelPort {
         running.clear();
     }
 
-    private static final class ProcessSocket extends Socket {
+    private static final class ProcessSocket extends VirtualSocket {
         private final Process process;
         private final String host;
         private @Nullable String stderrText;
 
         ProcessSocket(Process process, String host) {
-            super(Proxy.NO_PROXY);
             this.process = process;
             this.host = host;
         }
 
         @Override
-        public InputStream getInputStream() {
-            return new FilterInputStream(process.getInputStream()) {
-                @Override
-                public int read(byte[] into, int from, int length) throws IOException {
-                    var count = in.read(into, from, length);
-                    if (count < 0) {
-                        throwIfFailed();
-                    }
-                    return count;
-                }
-            };
+        protected int receive(byte[] into, int from, int length) throws IOException {
+            var count = process.getInputStream().read(into, from, length);
+            if (count < 0) {
+                throwIfFailed();
+            }
+            return count;
         }
 
         @Override
-        public OutputStream getOutputStream() {
-            return new OutputStream() {
-                @Override
-                public void write(int one) throws IOException {
-                    write(new byte[] {(byte) one}, 0, 1);
-                }
-
-                @Override
-                public void write(byte[] bytes, int from, int length) throws IOException {
-                    try {
-                        process.getOutputStream().write(bytes, from, length);
-                        process.getOutputStream().flush();
-                    } catch (IOException e) {
-                        throwIfFailed();
-                        throw e;
-                    }
-                }
-            };
+        protected void send(byte[] bytes, int from, int length) throws IOException {
+            try {
+                process.getOutputStream().write(bytes, from, length);
+                process.getOutputStream().flush();
+            } catch (IOException e) {
+                throwIfFailed();
+                throw e;
+            }
         }
 
         /// `ssh` exits with 255 if it fails itself, and tells why only in words.
@@ -158,11 +139,6 @@ final class OpenSshTunnel implements SshTunnelPort {
                     .reduce((_, last) -> last)
                     .map(line -> line.strip().replaceFirst("\\.$", ""));
             throw new SshTunnelPort.TunnelClosed("`ssh " + host + "` fails: " + reason.orElse("it gives no reason"));
-        }
-
-        @Override
-        public boolean isConnected() {
-            return true;
         }
 
         @Override

@@ -1,22 +1,16 @@
 package dev.quorate.etcd.connection;
 
-import dev.quorate.core.cluster.members.Url;
-import dev.quorate.core.port.SshTunnelPort;
-import io.netty.handler.ssl.JdkSslContext;
+import dev.quorate.core.network.HttpClients;
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import javax.net.ssl.SSLContext;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
 
-/// HTTP to one member, for one observation or call with one deadline. It follows no redirects and never retries, so
-/// each request goes to this member, once.
+/// HTTP to one member, for one observation or call with one deadline. A request that is late throws an
+/// `InterruptedIOException`. A read is sent again if a reused connection turns out to be broken, and a change never.
 public final class EtcdHttpConnection implements AutoCloseable {
     private static final int MAX_BODY_BYTES = 1 << 20;
     /// With `--metrics=extensive` a member's metrics come near a megabyte.
@@ -24,98 +18,78 @@ public final class EtcdHttpConnection implements AutoCloseable {
 
     private static final String JSON = "application/json";
 
-    private final EtcdHttpTransport transport;
-    private final Url endpoint;
-    private final Optional<String> authorization;
-    private final long deadlineNanos;
+    private final OkHttpClient client;
+    private final Request root;
+    private final Deadline deadline;
+    private final Runnable onClose;
 
-    private EtcdHttpConnection(
-            EtcdHttpTransport transport, Url endpoint, Optional<String> authorization, Duration within) {
-        this.transport = transport;
-        this.endpoint = endpoint;
-        this.authorization = authorization;
-        this.deadlineNanos = System.nanoTime() + within.toNanos();
+    /// `root` is a request for `/` with the headers that all requests have.
+    EtcdHttpConnection(OkHttpClient client, Request root, Deadline deadline, Runnable onClose) {
+        this.client = client;
+        this.root = root;
+        this.deadline = deadline;
+        this.onClose = onClose;
     }
 
-    public static EtcdHttpConnection open(
-            Url endpoint,
-            TlsContextCache contextCache,
-            Optional<SshTunnelPort> tunnel,
-            Optional<EtcdAccess.Login> login,
-            ExecutorService executor,
-            Duration within) {
-        var tls = findTls(endpoint, contextCache);
-        var transport = tunnel.<EtcdHttpTransport>map(
-                        way -> new TunneledHttpTransport(way, endpoint, tls, Optional.empty()))
-                .orElseGet(() -> DirectHttpTransport.of(tls, executor, within));
-        return new EtcdHttpConnection(transport, endpoint, login.map(EtcdHttpConnection::basicAuthHeader), within);
+    public EtcdHttpResponse get(String path) throws IOException {
+        return read(stream(path), MAX_BODY_BYTES);
     }
 
-    /// Only for requests that change nothing: one is sent again if the connection from `idle` turns out to be broken.
-    public static EtcdHttpConnection reuse(
-            Url endpoint,
-            TlsContextCache contextCache,
-            SshTunnelPort tunnel,
-            Optional<EtcdAccess.Login> login,
-            IdleSockets idle,
-            Duration within) {
-        var transport = new TunneledHttpTransport(tunnel, endpoint, findTls(endpoint, contextCache), Optional.of(idle));
-        return new EtcdHttpConnection(transport, endpoint, login.map(EtcdHttpConnection::basicAuthHeader), within);
+    /// Times out `reservedTime` ahead of the deadline, to leave time for another request.
+    public EtcdHttpResponse get(String path, Duration reservedTime) throws IOException {
+        return read(send(client.newBuilder(), newRequest(path), deadline.plus(reservedTime.negated())), MAX_BODY_BYTES);
     }
 
-    private static Optional<SSLContext> findTls(Url endpoint, TlsContextCache contextCache) {
-        return endpoint.scheme().equals("https")
-                ? Optional.of(((JdkSslContext) contextCache.context()).context())
-                : Optional.empty();
+    public EtcdHttpResponse getLarge(String path) throws IOException {
+        return read(stream(path), MAX_METRICS_BYTES);
     }
 
-    /// The v2 API takes the password itself, with each request.
-    private static String basicAuthHeader(EtcdAccess.Login login) {
-        var text = login.user() + ":" + login.password().get();
-        return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    public EtcdHttpResponse head(String path) throws IOException {
+        return read(send(client.newBuilder(), newRequest(path).head(), deadline), MAX_BODY_BYTES);
     }
 
-    public EtcdHttpResponse get(String path) throws IOException, InterruptedException {
-        return send("GET", path, "");
+    /// Sends a POST that changes nothing, as the reads of etcd's gateway are.
+    public EtcdHttpResponse query(String path, String json) throws IOException {
+        var request = newRequest(path).post(HttpClients.toBody(JSON, json));
+        return read(send(client.newBuilder(), request, deadline), MAX_BODY_BYTES);
     }
 
-    /// Times out `before` ahead of the deadline, to leave time for another request.
-    public EtcdHttpResponse get(String path, Duration reservedTime) throws IOException, InterruptedException {
-        return transport.send(buildRequest("GET", path, remainingTime().minus(reservedTime)), "", MAX_BODY_BYTES);
+    /// Sends the request at most once. An empty `json` is a body too, as [HttpClients#sendOnce] needs it.
+    public EtcdHttpResponse change(String method, String path, String json) throws IOException {
+        var request = newRequest(path).method(method, HttpClients.toBody(JSON, json));
+        return read(send(HttpClients.sendOnce(client.newBuilder()), request, deadline), MAX_BODY_BYTES);
     }
 
-    public EtcdHttpResponse getLarge(String path) throws IOException, InterruptedException {
-        return transport.send(buildRequest("GET", path, remainingTime()), "", MAX_METRICS_BYTES);
+    /// Returns a response whose body is still arriving. The caller must close it, and the deadline covers the body.
+    public Response stream(String path) throws IOException {
+        return send(client.newBuilder(), newRequest(path), deadline);
     }
 
-    public EtcdHttpResponse send(String method, String path, String json) throws IOException, InterruptedException {
-        return transport.send(buildRequest(method, path, remainingTime()), json, MAX_BODY_BYTES);
+    private Request.Builder newRequest(String path) {
+        return root.newBuilder().url(root.url().uri().resolve(path).toString());
     }
 
-    /// Streams a long response. The caller must read and close it before the deadline.
-    public EtcdHttpTransport.StreamedResponse stream(String path) throws IOException, InterruptedException {
-        return transport.stream(buildRequest("GET", path, remainingTime()));
-    }
-
-    private HttpRequest buildRequest(String method, String path, Duration timeLeft) throws HttpTimeoutException {
-        if (!timeLeft.isPositive()) {
-            throw new HttpTimeoutException("no time is left");
+    private static Response send(OkHttpClient.Builder client, Request.Builder request, Deadline until)
+            throws IOException {
+        if (until.isOver()) {
+            throw new SocketTimeoutException("no time is left");
         }
-        var request = HttpRequest.newBuilder(URI.create(endpoint + path))
-                .method(method, BodyPublishers.noBody())
-                .header("Content-Type", JSON)
-                .timeout(timeLeft);
-        authorization.ifPresent(value -> request.header("Authorization", value));
-        return request.build();
+        var timeLeft = Duration.ofMillis(until.remainingMillis());
+        return client.connectTimeout(timeLeft)
+                .callTimeout(timeLeft)
+                .build()
+                .newCall(request.build())
+                .execute();
     }
 
-    private Duration remainingTime() {
-        return Duration.ofNanos(deadlineNanos - System.nanoTime());
+    private static EtcdHttpResponse read(Response response, int maxBytes) throws IOException {
+        try (response) {
+            return new EtcdHttpResponse(response.code(), response.headers(), HttpClients.readText(response, maxBytes));
+        }
     }
 
-    /// Aborts any running request.
     @Override
     public void close() {
-        transport.close();
+        onClose.run();
     }
 }

@@ -4,13 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.base.Strings;
+import com.google.common.primitives.Longs;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.MemberId;
-import java.net.http.HttpHeaders;
+import java.util.Optional;
 import java.util.OptionalLong;
+import okhttp3.Headers;
 
 /// The response to one request of the v2 API.
-public record EtcdHttpResponse(int status, HttpHeaders headers, String body) {
+public record EtcdHttpResponse(int status, Headers headers, String body) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public boolean isSuccess() {
@@ -37,12 +40,18 @@ public record EtcdHttpResponse(int status, HttpHeaders headers, String body) {
     }
 
     public OptionalLong numberHeader(String header) {
-        return headers.firstValueAsLong(header);
+        return readNumber(headers, header);
+    }
+
+    /// Empty if the header is missing, or is no number.
+    public static OptionalLong readNumber(Headers headers, String name) {
+        var number = Longs.tryParse(Strings.nullToEmpty(headers.get(name)));
+        return number == null ? OptionalLong.empty() : OptionalLong.of(number);
     }
 
     /// The id of the cluster that answers; every answer about keys and members carries it.
     public ClusterId clusterId() {
-        var id = headers.firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse);
+        var id = Optional.ofNullable(headers.get("X-Etcd-Cluster-Id")).flatMap(MemberId::parse);
         return new ClusterId(id.map(MemberId::value).orElse(0L));
     }
 }

@@ -8,14 +8,12 @@ import dev.quorate.core.text.Amounts;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -42,16 +40,16 @@ public record NoAnswerCause(Silence kind, String clause) {
                 .orElseGet(() -> new NoAnswerCause(Silence.OTHER, explainOther(failure)));
     }
 
-    /// Classifies a failure of the JDK's HTTP client.
+    /// Classifies a failure of a request over HTTP. A timeout closes the socket, which can break a handshake, so it
+    /// comes before the failures of TLS.
     public static NoAnswerCause ofHttpFailure(Throwable thrown, Duration within) {
         if (thrown instanceof TlsContextCache.UnusableFilesException unusable) {
             return ofOwnCredentials(unusable);
         }
         var failure = CallFailure.of(thrown);
         return findClosedTunnel(failure)
-                .or(() -> findTlsFailure(failure))
                 .or(() -> findTimeout(failure, within))
-                .or(() -> failure.findCause(UnresolvedAddressException.class).map(_ -> unresolvedName()))
+                .or(() -> findTlsFailure(failure))
                 .or(() -> findUnreachable(failure))
                 .orElseGet(
                         () -> new NoAnswerCause(Silence.OTHER, "it closed the connection in the middle of its answer"));
@@ -130,13 +128,12 @@ public record NoAnswerCause(Silence kind, String clause) {
     private static Optional<NoAnswerCause> findTimeout(CallFailure failure, Duration within) {
         var isLate = failure.code() == Status.Code.DEADLINE_EXCEEDED
                 || failure.findCause(ConnectTimeoutException.class).isPresent()
-                || failure.findCause(SocketTimeoutException.class).isPresent()
-                || failure.findCause(HttpTimeoutException.class).isPresent();
+                || failure.findCause(InterruptedIOException.class).isPresent();
         return isLate ? Optional.of(timeout(within)) : Optional.empty();
     }
 
     private static Optional<NoAnswerCause> findUnreachable(CallFailure failure) {
-        // Java has no exception for ENETUNREACH, and its HTTP client reports it like a refusal.
+        // Java has no exception for ENETUNREACH, and may report it like a refusal.
         if (failure.causes().stream()
                 .anyMatch(cause -> cause instanceof SocketException
                         && String.valueOf(cause.getMessage()).contains("Network is unreachable"))) {
@@ -148,11 +145,8 @@ public record NoAnswerCause(Silence kind, String clause) {
         if (failure.findCause(ConnectException.class).isPresent()) {
             return Optional.of(new NoAnswerCause(Silence.REFUSED, "connection refused"));
         }
-        return failure.findCause(UnknownHostException.class).map(_ -> unresolvedName());
-    }
-
-    private static NoAnswerCause unresolvedName() {
-        return new NoAnswerCause(Silence.OTHER, "the name of its host does not resolve");
+        return failure.findCause(UnknownHostException.class)
+                .map(_ -> new NoAnswerCause(Silence.OTHER, "the name of its host does not resolve"));
     }
 
     /// No exception distinguishes these cases. Over TLS 1.3 a member rejects our certificate after we consider the

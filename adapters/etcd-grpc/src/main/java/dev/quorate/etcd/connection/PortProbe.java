@@ -2,13 +2,13 @@ package dev.quorate.etcd.connection;
 
 import dev.quorate.core.cluster.certificates.Contact;
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.network.Sockets;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.SshTunnelPort;
 import io.grpc.Deadline;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -94,14 +94,7 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
                     .open(url, Duration.ofMillis(Math.min(Math.max(TUNNEL_MILLIS, connectMillis), millisLeft())));
         }
         var address = new InetSocketAddress(url.host(), url.port());
-        var socket = new Socket(Proxy.NO_PROXY);
-        try {
-            socket.connect(address, (int) Math.min(connectMillis, millisLeft()));
-            return socket;
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
+        return Sockets.connectDirectly(address, (int) Math.min(connectMillis, millisLeft()));
     }
 
     private String dialedHost() {

@@ -1,6 +1,7 @@
 package dev.quorate.host.ssh;
 
 import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;

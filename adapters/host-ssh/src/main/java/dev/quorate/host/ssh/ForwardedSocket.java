@@ -1,28 +1,24 @@
 package dev.quorate.host.ssh;
 
+import dev.quorate.core.network.VirtualSocket;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A forwarded connection as the socket that sshj and Java's TLS want. It has no port on this machine.
-final class ForwardedSocket extends Socket {
+/// A forwarded connection as a socket.
+final class ForwardedSocket extends VirtualSocket {
     private final ForwardedChannel channel;
     private final ScriptOutcome.NotSent failureIfBroken;
     private final Runnable onClose;
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile int readTimeoutMillis;
-    private InputStream input = newInputStream();
+    private InputStream input = super.getInputStream();
 
     /// `failureIfBroken` blames the sshd that forwards, for the case that the connection to it is lost.
     ForwardedSocket(ForwardedChannel channel, ScriptOutcome.NotSent failureIfBroken, Runnable onClose) {
-        super(Proxy.NO_PROXY);
         this.channel = channel;
         this.failureIfBroken = failureIfBroken;
         this.onClose = onClose;
@@ -37,51 +33,26 @@ final class ForwardedSocket extends Socket {
         return input;
     }
 
-    private InputStream newInputStream() {
-        return new InputStream() {
-            @Override
-            public int read() throws IOException {
-                var one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-            }
-
-            @Override
-            public int read(byte[] into, int from, int length) throws IOException {
-                try {
-                    return length == 0 ? 0 : channel.read(into, from, length, readTimeoutMillis);
-                } catch (IOException e) {
-                    throw attributeFailure(e);
-                }
-            }
-        };
+    @Override
+    protected int receive(byte[] into, int from, int length) throws IOException {
+        try {
+            return channel.read(into, from, length, getSoTimeout());
+        } catch (IOException e) {
+            throw attributeFailure(e);
+        }
     }
 
     @Override
-    public OutputStream getOutputStream() {
-        return new OutputStream() {
-            @Override
-            public void write(int one) throws IOException {
-                write(new byte[] {(byte) one}, 0, 1);
-            }
-
-            @Override
-            public void write(byte[] bytes, int from, int length) throws IOException {
-                try {
-                    channel.write(bytes, from, length);
-                } catch (IOException e) {
-                    throw attributeFailure(e);
-                }
-            }
-        };
+    protected void send(byte[] bytes, int from, int length) throws IOException {
+        try {
+            channel.write(bytes, from, length);
+        } catch (IOException e) {
+            throw attributeFailure(e);
+        }
     }
 
     private IOException attributeFailure(IOException failure) {
         return channel.isBroken() ? new ForwardingException(failureIfBroken) : failure;
-    }
-
-    @Override
-    public boolean isConnected() {
-        return true;
     }
 
     /// sshj looks up the pinned key by this port.
@@ -94,31 +65,6 @@ final class ForwardedSocket extends Socket {
     public @Nullable InetAddress getInetAddress() {
         return null;
     }
-
-    @Override
-    public void setSoTimeout(int millis) {
-        readTimeoutMillis = millis;
-    }
-
-    @Override
-    public int getSoTimeout() {
-        return readTimeoutMillis;
-    }
-
-    /// What was written is with the forwarding sshd, and cannot be taken back.
-    @Override
-    public void setSoLinger(boolean on, int seconds) {}
-
-    @Override
-    public int getSoLinger() {
-        return -1;
-    }
-
-    @Override
-    public void shutdownInput() {}
-
-    @Override
-    public void shutdownOutput() {}
 
     @Override
     public void close() throws IOException {

@@ -1,6 +1,7 @@
 package dev.quorate.host.ssh;
 
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class RemoteExecution {
                     yield runInSession(session, deadline);
                 } catch (IOException e) {
                     disconnect();
-                    yield deadline.remaining().isZero() ? timeoutOutcome() : lostOutcome("the connection broke");
+                    yield deadline.isOver() ? timeoutOutcome() : lostOutcome("the connection broke");
                 }
             }
         };
@@ -117,7 +118,7 @@ final class RemoteExecution {
     }
 
     private boolean tryStart() {
-        return !sendDeadline.remaining().isZero() && stage.compareAndSet(Stage.OPENING, Stage.BEGUN);
+        return !sendDeadline.isOver() && stage.compareAndSet(Stage.OPENING, Stage.BEGUN);
     }
 
     /// Disconnects unless the action confirms its start in time. Each action confirms before it does anything.

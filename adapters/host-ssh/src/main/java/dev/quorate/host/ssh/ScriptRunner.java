@@ -1,5 +1,6 @@
 package dev.quorate.host.ssh;
 
+import dev.quorate.core.port.Deadline;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 

@@ -3,6 +3,7 @@ package dev.quorate.host.ssh;
 import com.hierynomus.sshj.userauth.agent.AgentIdentity;
 import com.hierynomus.sshj.userauth.agent.AgentProxy;
 import com.hierynomus.sshj.userauth.agent.UnixSocketAgentConnection;
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.quorate.host.ssh;
 
+import dev.quorate.core.network.Sockets;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
 
@@ -21,7 +21,7 @@ final class SshBanner {
 
     /// Returns a factory for a direct socket that captures this text.
     SocketFactory newSocketFactory() {
-        return new FixedSocketFactory(new Socket() {
+        return Sockets.factoryOf(() -> new Socket() {
             @Override
             public InputStream getInputStream() throws IOException {
                 return captureBanner(super.getInputStream());
@@ -32,7 +32,7 @@ final class SshBanner {
     /// Returns a factory that hands out this socket, which captures the text from now on.
     SocketFactory newSocketFactory(ForwardedSocket forwarded) {
         forwarded.wrapInput(this::captureBanner);
-        return new FixedSocketFactory(forwarded);
+        return Sockets.factoryOf(() -> forwarded);
     }
 
     /// sshj reads the identification byte by byte, and everything after it in larger pieces.
@@ -52,39 +52,5 @@ final class SshBanner {
                 return in.read(into, from, length);
             }
         };
-    }
-
-    /// sshj asks for one socket without an address, and connects it unless it is connected.
-    private static final class FixedSocketFactory extends SocketFactory {
-        private final Socket socket;
-
-        FixedSocketFactory(Socket socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public Socket createSocket() {
-            return socket;
-        }
-
-        @Override
-        public Socket createSocket(String host, int port) throws IOException {
-            return SocketFactory.getDefault().createSocket(host, port);
-        }
-
-        @Override
-        public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-            return SocketFactory.getDefault().createSocket(host, port, local, localPort);
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port) throws IOException {
-            return SocketFactory.getDefault().createSocket(host, port);
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-            return SocketFactory.getDefault().createSocket(host, port, local, localPort);
-        }
     }
 }

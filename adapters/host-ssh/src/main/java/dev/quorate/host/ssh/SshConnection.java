@@ -1,6 +1,7 @@
 package dev.quorate.host.ssh;
 
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.quorate.host.ssh;
 
 import com.hierynomus.sshj.userauth.agent.AgentIdentity;
 import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.nio.file.Path;

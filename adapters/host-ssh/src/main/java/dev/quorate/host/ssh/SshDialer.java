@@ -2,14 +2,15 @@ package dev.quorate.host.ssh;
 
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.network.Sockets;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -131,14 +132,7 @@ final class SshDialer {
     }
 
     static Socket connectDirectly(Address host, int port, Deadline deadline) throws IOException {
-        var socket = new Socket(Proxy.NO_PROXY);
-        try {
-            socket.connect(new InetSocketAddress(host.value(), port), deadline.remainingMillis());
-            return socket;
-        } catch (IOException e) {
-            socket.close();
-            throw e;
-        }
+        return Sockets.connectDirectly(new InetSocketAddress(host.value(), port), deadline.remainingMillis());
     }
 
     static boolean isAlive(SSHClient client) {

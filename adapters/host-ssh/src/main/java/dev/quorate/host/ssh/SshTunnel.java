@@ -3,6 +3,7 @@ package dev.quorate.host.ssh;
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.quorate.host.ssh;
 
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,7 +75,7 @@ final class StdinWriter extends OutputStream {
 
     private void awaitWindow() throws IOException {
         while (process.getRemoteWinSize() < minWindowBytes) {
-            if (!process.isOpen() || deadline.remaining().isZero()) {
+            if (!process.isOpen() || deadline.isOver()) {
                 throw new IOException("nobody reads");
             }
             LockSupport.parkNanos(POLL_NANOS);

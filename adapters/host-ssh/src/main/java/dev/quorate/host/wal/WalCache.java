@@ -1,6 +1,6 @@
 package dev.quorate.host.wal;
 
-import dev.quorate.host.ssh.Deadline;
+import dev.quorate.core.port.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ public final class WalCache {
     record Entry(String stamp, WalReader.Finished reading, Deadline expiry) {}
 
     Optional<Entry> find() {
-        return last.filter(entry -> !entry.expiry().remaining().isZero());
+        return last.filter(entry -> !entry.expiry().isOver());
     }
 
     void keep(String stamp, WalReader.Finished reading) {

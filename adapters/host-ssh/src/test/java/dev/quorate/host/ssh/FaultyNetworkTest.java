@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.cluster.hosts.HostView.Unreached;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.ScriptedHost;
 import dev.quorate.host.SshHosts;

@@ -3,6 +3,7 @@ package dev.quorate.host.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.SshHostsFixture;
 import dev.quorate.host.TestClock;

@@ -3,13 +3,13 @@ package dev.quorate.host.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.testing.Await;
 import dev.quorate.host.RealMember;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
-import dev.quorate.host.ssh.Deadline;
 import dev.quorate.host.ssh.ScriptRunner;
 import dev.quorate.host.ssh.StreamDrainer;
 import java.io.IOException;

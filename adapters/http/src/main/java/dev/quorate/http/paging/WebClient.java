@@ -2,15 +2,18 @@ package dev.quorate.http.paging;
 
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +26,11 @@ import java.util.stream.Stream;
 /// only the beginning of an answer's body. A failure names only the server, since a URL's path may be a secret.
 public final class WebClient implements AutoCloseable {
     public static final Duration DEADLINE = Duration.ofSeconds(5);
+
+    private static final int MAX_BODY_BYTES = 1024;
+
+    /// `body` is the beginning of the body.
+    record Answer(int status, HttpHeaders headers, String body) {}
 
     private final Network network;
     private final Duration deadline;
@@ -42,14 +50,14 @@ public final class WebClient implements AutoCloseable {
     }
 
     /// Returns an answer with a status of 2xx, or throws.
-    HttpResponse<String> send(URI url, UnaryOperator<HttpRequest.Builder> request)
-            throws IOException, InterruptedException {
-        var answer = client.sendAsync(request.apply(network.newRequest(url)).build(), _ -> new BodyBeginning());
+    Answer send(URI url, UnaryOperator<HttpRequest.Builder> request) throws IOException, InterruptedException {
+        var built = request.apply(network.newRequest(url)).build();
+        var answer = Deadline.start(() -> exchange(built));
         try {
             var response = answer.get(NetworkDeadline.of(deadline).toMillis(), TimeUnit.MILLISECONDS);
-            if (response.statusCode() / 100 != 2) {
+            if (response.status() / 100 != 2) {
                 throw new IOException(
-                        describeServer(url) + " answers HTTP " + response.statusCode() + explainStatus(response));
+                        describeServer(url) + " answers HTTP " + response.status() + explainStatus(response));
             }
             return response;
         } catch (TimeoutException e) {
@@ -58,6 +66,15 @@ public final class WebClient implements AutoCloseable {
             throw explainFailure(url, Objects.requireNonNullElse(e.getCause(), e));
         } finally {
             answer.cancel(true);
+        }
+    }
+
+    /// Closing the body hangs up on the rest of it.
+    private Answer exchange(HttpRequest request) throws IOException, InterruptedException {
+        var response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        try (var body = response.body()) {
+            var beginning = new String(body.readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
+            return new Answer(response.statusCode(), response.headers(), beginning);
         }
     }
 
@@ -77,8 +94,8 @@ public final class WebClient implements AutoCloseable {
                 + network.proxyFor(url).map(proxy -> " (through " + proxy + ")").orElse("");
     }
 
-    private static String explainStatus(HttpResponse<String> response) {
-        return switch (response.statusCode()) {
+    private static String explainStatus(Answer response) {
+        return switch (response.status()) {
             case 301, 302, 303, 307, 308 -> ", a redirect, which I do not follow";
             case 401, 403 -> ", so it refuses my credentials";
             case 404, 405 -> ", so the URL's path is wrong";

@@ -2,6 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.quorate.core.network.HttpClients;
 import okhttp3.Request;
 
 /// One request to the API server. `isChange` is false for a dry run.
@@ -56,7 +57,7 @@ record ApiCall(String method, String path, String body, boolean isChange) {
         request.header("Accept", "application/json, */*");
         if (!isGet()) {
             var type = method.equals("PATCH") ? "application/strategic-merge-patch+json" : "application/json";
-            request.method(method, new SingleUseBody(type, body));
+            request.method(method, HttpClients.toBody(type, body));
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.text.Amounts;
 import dev.quorate.core.text.TextEscaper;
@@ -158,7 +159,7 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConnectException
                     || cause instanceof NoRouteToHostException
-                    || cause instanceof SocksSockets.Refused
+                    || cause instanceof SocksSocket.Refused
                     || cause instanceof UnknownHostException
                     || cause instanceof CertificateException) {
                 return worded;
@@ -191,7 +192,7 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
                 switch (failure) {
                     case SocketTimeoutException _ -> "does not answer within " + Amounts.duration(until.total());
                     case ConnectException _, NoRouteToHostException _ -> "does not accept connections";
-                    case SocksSockets.Refused refused -> "cannot be reached, because the proxy " + refused.getMessage();
+                    case SocksSocket.Refused refused -> "cannot be reached, because the proxy " + refused.getMessage();
                     default -> "gave no usable answer" + redaction.quoteInParens(String.valueOf(failure.getMessage()));
                 });
     }

@@ -1,7 +1,9 @@
 package dev.quorate.kubernetes.api;
 
 import dev.quorate.core.network.ConnectionBlocked;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.network.Sockets;
 import dev.quorate.core.network.WebProxy;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.net.InetAddress;
@@ -14,15 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.Response;
-import org.jspecify.annotations.Nullable;
 
 /// The proxy on the way to a server: the kubeconfig's `proxy-url`, or else that of the environment.
 record ApiProxy(WebProxy address, boolean isSocks) {
     private static final Pattern SOCKS_URL = Pattern.compile("(?i)socks5h?://(.*?)(:[0-9]+)?/?");
     private static final String SOCKS_PORT = ":1080";
-    private static final String LOGIN_HEADER = "Proxy-Authorization";
 
     static Optional<ApiProxy> find(KubeconfigEntry cluster, URI server, Map<String, String> environment)
             throws KubernetesException {
@@ -60,24 +58,11 @@ record ApiProxy(WebProxy address, boolean isSocks) {
     void applyTo(OkHttpClient.Builder client) {
         if (isSocks) {
             // The address is never dialed. It only carries the name to the proxy.
-            client.socketFactory(new SocksSockets(address))
+            client.socketFactory(Sockets.factoryOf(() -> new SocksSocket(address)))
                     .dns(host -> List.of(InetAddress.getByAddress(host, new byte[4])));
             return;
         }
         client.proxy(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(address.host(), address.port())));
-        address.authorization().ifPresent(login -> client.proxyAuthenticator((_, demand) -> logInOnce(demand, login)));
-    }
-
-    private static @Nullable Request logInOnce(Response demand, String login) {
-        var request = demand.request();
-        if (!request.method().equals("CONNECT") || request.header(LOGIN_HEADER) != null) {
-            return null;
-        }
-        return request.newBuilder().header(LOGIN_HEADER, login).build();
-    }
-
-    /// Without TLS there is no tunnel, and the proxy reads each request.
-    Optional<Map.Entry<String, String>> findLoginForPlainHttp() {
-        return isSocks ? Optional.empty() : address.authorization().map(login -> Map.entry(LOGIN_HEADER, login));
+        HttpClients.logInToProxy(client, _ -> address.authorization());
     }
 }

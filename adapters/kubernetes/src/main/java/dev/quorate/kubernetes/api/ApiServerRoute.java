@@ -1,10 +1,12 @@
 package dev.quorate.kubernetes.api;
 
+import dev.quorate.core.network.HttpClients;
+import dev.quorate.core.network.SingleUseBody;
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -79,15 +81,10 @@ final class ApiServerRoute implements AutoCloseable {
     }
 
     Request.Builder newRequest(String path) {
-        var request = new Request.Builder().url(server + path);
-        if (!isTls()) {
-            proxy.flatMap(ApiProxy::findLoginForPlainHttp)
-                    .ifPresent(login -> request.header(login.getKey(), login.getValue()));
-        }
-        return request;
+        return new Request.Builder().url(server + path);
     }
 
-    /// Shows the certificate of `identity`, and follows no redirect.
+    /// Shows the certificate of `identity`, follows no redirect, and repeats no request that has a body.
     Answer send(Request request, ClientIdentity identity, Deadline until) throws IOException {
         var used = clientFor(identity);
         var isUpgrade = request.header("Upgrade") != null;
@@ -124,12 +121,9 @@ final class ApiServerRoute implements AutoCloseable {
             return new Answer(101, "", "", Optional.of(new ChannelSocket(response)));
         }
         try (response) {
-            var body = response.body().source();
-            if (body.request(MAX_ANSWER_BYTES + 1L)) {
-                throw new IOException("the answer is too long");
-            }
             var retryAfter = String.join(",", response.headers("Retry-After"));
-            return new Answer(response.code(), body.readString(StandardCharsets.UTF_8), retryAfter, Optional.empty());
+            return new Answer(
+                    response.code(), HttpClients.readText(response, MAX_ANSWER_BYTES), retryAfter, Optional.empty());
         }
     }
 
@@ -174,6 +168,7 @@ final class ApiServerRoute implements AutoCloseable {
                     .proxy(Proxy.NO_PROXY)
                     .connectionPool(newPool())
                     .followRedirects(false)
+                    .addInterceptor(SingleUseBody::sendOnce)
                     .connectTimeout(LONGEST_CONNECT)
                     .readTimeout(Duration.ZERO)
                     .writeTimeout(Duration.ZERO);

@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes.api;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,7 +60,7 @@ final class CachedLogin {
         }
     }
 
-    private ClientIdentity run() throws IOException {
+    private ClientIdentity run() throws IOException, InterruptedException {
         try {
             var grant = login.run();
             synchronized (this) {

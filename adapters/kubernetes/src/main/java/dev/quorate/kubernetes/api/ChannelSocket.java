@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes.api;
 
+import dev.quorate.core.port.Deadline;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -109,9 +110,9 @@ final class ChannelSocket implements AutoCloseable {
 
     /// Pings only a silent connection. A server that has sent everything and closed would answer a ping with a
     /// reset, which drops what is still on its way. A ping that fails ends only the pings.
-    private boolean pingUntilClosed() throws IOException {
+    private boolean pingUntilClosed() throws IOException, InterruptedException {
         while (!isClosed.get()) {
-            Deadline.afterExactly(PING_INTERVAL).sleep();
+            Thread.sleep(PING_INTERVAL);
             if (!hasReceivedFrame.getAndSet(false) && isAwaitingFrame) {
                 sendFrame(PING, new byte[0]);
             }

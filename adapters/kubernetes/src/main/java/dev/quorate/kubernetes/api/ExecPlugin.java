@@ -2,6 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.ByteArrayOutputStream;

@@ -2,6 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.port.ContainerShell;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes.api;
 
+import dev.quorate.core.port.Deadline;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class ExecStream extends InputStream implements ChannelSocket.Receiver {
     public synchronized int read(byte[] into, int from, int length) throws IOException {
         try {
             while (!unread.hasRemaining() && !hasStatus && !hasEnded && !until.isOver()) {
-                wait(until.remaining().toMillis() + 1);
+                wait(until.remainingMillis());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

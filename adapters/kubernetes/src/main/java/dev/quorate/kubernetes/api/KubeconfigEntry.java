@@ -3,16 +3,12 @@ package dev.quorate.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.network.WholeFile;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /// A cluster, a user or a context. A relative path in it starts from the folder of `file`.
 record KubeconfigEntry(Path file, JsonNode fields) {
@@ -44,22 +40,16 @@ record KubeconfigEntry(Path file, JsonNode fields) {
         return name.isEmpty() ? Optional.empty() : Optional.of(readText(resolve(name.get())));
     }
 
-    /// Follows a byte order mark, which editors on Windows write.
     static String readText(Path file) throws KubernetesException {
-        var text = new StringWriter();
-        try (var reader = new UnicodeReader(new ByteArrayInputStream(WholeFile.read(file, MAX_FILE_BYTES)))) {
-            reader.transferTo(text);
-            if (text.getBuffer().indexOf("\0") >= 0) {
-                throw new CharacterCodingException();
-            }
-            return text.toString();
+        try {
+            return WholeFile.readText(file, MAX_FILE_BYTES);
         } catch (WholeFile.TooLargeException e) {
             throw new KubernetesException(
                     Kind.UNAUTHORIZED, String.valueOf(e.getMessage()), "Check that this is the right file.");
-        } catch (CharacterCodingException _) {
+        } catch (WholeFile.NotTextException e) {
             throw new KubernetesException(
                     Kind.UNAUTHORIZED,
-                    file + " is not a text file",
+                    String.valueOf(e.getMessage()),
                     "Check that this is the right file, and save it as UTF-8.");
         } catch (IOException e) {
             throw new KubernetesException(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.ContainerShell;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.ApiServerRoute.Answer;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;

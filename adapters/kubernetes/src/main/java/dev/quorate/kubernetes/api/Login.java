@@ -9,7 +9,7 @@ sealed interface Login extends AutoCloseable permits ExecPlugin, OidcLogin {
 
     record Grant(ClientIdentity identity, Instant expiry) {}
 
-    Grant run() throws IOException;
+    Grant run() throws IOException, InterruptedException;
 
     /// Whether the run that is under way has said something to a person, who may have to act on it.
     boolean isPrompting();

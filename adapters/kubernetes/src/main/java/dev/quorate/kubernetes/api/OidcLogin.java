@@ -3,7 +3,9 @@ package dev.quorate.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;
@@ -38,7 +40,7 @@ record OidcLogin(Kubeconfig config, Map<String, String> environment, Clock clock
     private static final Duration LOCK_PAUSE = Duration.ofMillis(100);
 
     @Override
-    public Grant run() throws IOException {
+    public Grant run() throws IOException, InterruptedException {
         var settings = readSettings();
         var kept = findGrant(settings);
         var canRefresh = settings.text(REFRESH_TOKEN).isPresent();
@@ -105,12 +107,12 @@ record OidcLogin(Kubeconfig config, Map<String, String> environment, Clock clock
     }
 
     /// Several clusters may have the same user. Closing the file gives up the lock.
-    private void awaitLock(FileChannel file, Deadline until) throws IOException {
+    private void awaitLock(FileChannel file, Deadline until) throws IOException, InterruptedException {
         while (!tryLock(file)) {
             if (until.isOver()) {
                 throw fail("waits in vain for the lock on " + config.user().file(), ADVICE);
             }
-            Deadline.afterExactly(LOCK_PAUSE).sleep();
+            Thread.sleep(LOCK_PAUSE);
         }
     }
 
@@ -172,7 +174,7 @@ record OidcLogin(Kubeconfig config, Map<String, String> environment, Clock clock
     }
 
     private static Request.Builder post(Request.Builder request, String form) {
-        return request.post(new SingleUseBody("application/x-www-form-urlencoded", form));
+        return request.post(HttpClients.toBody("application/x-www-form-urlencoded", form));
     }
 
     private ApiServerRoute.Answer ask(

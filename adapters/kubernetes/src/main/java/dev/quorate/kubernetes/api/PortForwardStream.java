@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes.api;
 
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
@@ -114,7 +115,7 @@ final class PortForwardStream implements ChannelSocket.Receiver {
                 if (until.filter(Deadline::isOver).isPresent()) {
                     return false;
                 }
-                wait(until.map(end -> end.remaining().toMillis() + 1).orElse(0L));
+                wait(until.map(Deadline::remainingMillis).orElse(0));
             }
             return true;
         } catch (InterruptedException _) {

@@ -2,6 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.pods.StatefulSetName;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes.api;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

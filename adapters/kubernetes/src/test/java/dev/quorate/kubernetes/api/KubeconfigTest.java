@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.port.ContainerShell;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.testing.Await;
 import dev.quorate.kubernetes.api.fake.FakeApiServer;
 import dev.quorate.kubernetes.api.fake.FakeExec;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 @Tag("programs")
@@ -55,11 +54,10 @@ final class KubeconfigTest extends ApiFixture {
                 .contains("store");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void a_file_from_windows_is_read_from_the_home_folder(String charset) throws IOException {
+    @Test
+    void a_file_from_windows_is_read_from_the_home_folder() throws IOException {
         var text = "\uFEFF" + server.kubeconfig(WITH_TOKEN).replace("\n", "\r\n");
-        Files.write(write(".kube/config", ""), text.getBytes(Charset.forName(charset)));
+        write(".kube/config", text);
         environment.put("HOME", folder.toString());
         assertReadsPod(clientOf(DEFAULT));
     }
@@ -93,14 +91,14 @@ final class KubeconfigTest extends ApiFixture {
     }
 
     @Test
-    void a_binary_file_is_called_that() throws IOException {
+    void a_file_that_is_binary_or_in_utf_16_is_refused_with_that_cause() throws IOException {
         var gzip = new byte[] {0x1f, (byte) 0x8b, 8};
         var zeros = new byte[4096];
-        for (var content : List.of(gzip, zeros)) {
+        for (var content : List.of(gzip, zeros, server.kubeconfig(WITH_TOKEN).getBytes(StandardCharsets.UTF_16))) {
             var choice =
                     new KubeconfigChoice(Optional.of(Files.write(folder.resolve("binary"), content)), Optional.empty());
 
-            assertThat(failureOf(() -> clientOf(choice)).why()).contains("binary is not a text file");
+            assertThat(failureOf(() -> clientOf(choice)).why()).contains("binary is not UTF-8 text");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.kubernetes.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;

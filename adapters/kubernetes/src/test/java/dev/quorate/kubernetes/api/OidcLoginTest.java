@@ -3,6 +3,7 @@ package dev.quorate.kubernetes.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.testing.Await;
 import dev.quorate.kubernetes.api.fake.FakeExchange;
 import java.io.IOException;

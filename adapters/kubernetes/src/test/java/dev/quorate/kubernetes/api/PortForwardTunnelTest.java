@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.LongDeadlines;

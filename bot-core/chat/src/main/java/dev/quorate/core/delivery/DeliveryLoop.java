@@ -9,7 +9,7 @@ import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Store;
@@ -131,10 +131,10 @@ public final class DeliveryLoop<M> implements AutoCloseable {
             threads.clear();
         }
         running.forEach(Thread::interrupt);
-        var deadline = System.nanoTime() + NetworkDeadline.of(CLOSE_TIMEOUT).toNanos();
+        var deadline = Deadline.after(CLOSE_TIMEOUT);
         for (var thread : running) {
             try {
-                thread.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
+                thread.join(deadline.remaining());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return;

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -130,13 +129,8 @@ public final class Network {
     }
 
     private Socket startTls(Socket plain, Destination target) throws IOException {
-        var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, target.host(), target.port(), true);
-        var parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
         try {
-            socket.startHandshake();
-            return socket;
+            return Sockets.startTls(tls, plain, target.host(), target.port());
         } catch (SSLHandshakeException e) {
             throw e.getCause() instanceof ExplainedServerTrust.CertificateRefused refused
                     ? new ConnectionBlocked(target + ": " + refused.getMessage(), refused.advice)

@@ -1,5 +1,6 @@
 package dev.quorate.core.network;
 
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -65,14 +66,13 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
 
     /// Reads byte by byte, because what follows the head belongs to the tunnel.
     private String readResponseHeaders(Socket socket) throws IOException {
-        var end = System.nanoTime() + within.toNanos();
+        var deadline = Deadline.afterExactly(within);
         var head = new StringBuilder();
         while (head.length() < LONGEST_HEAD && head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-            var left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-            if (left <= 0) {
+            if (deadline.isOver()) {
                 throw new SocketTimeoutException("Read timed out");
             }
-            socket.setSoTimeout(Math.toIntExact(left));
+            socket.setSoTimeout(deadline.remainingMillis());
             var next = socket.getInputStream().read();
             if (next < 0) {
                 break;

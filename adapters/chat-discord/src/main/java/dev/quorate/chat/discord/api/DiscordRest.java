@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
 import org.slf4j.Logger;
@@ -29,7 +31,11 @@ public final class DiscordRest implements AutoCloseable {
     private final String apiUrl;
     private final DiscordToken token;
     private final Clock clock;
-    private final DiscordHttp http;
+    private final OkHttpClient http;
+
+    /// OkHttp does not test an idle connection before a GET, so the first one after Discord has closed it fails.
+    private final OkHttpClient retryingHttp;
+
     private final RateLimitBuckets buckets;
 
     /// - `apiUrl`: the base of the REST API with its slash, `https://discord.com/api/v10/`
@@ -38,7 +44,8 @@ public final class DiscordRest implements AutoCloseable {
         this.apiUrl = apiUrl;
         this.token = token;
         this.clock = clock.monotonic();
-        http = new DiscordHttp(network, breaker);
+        http = HttpClients.buildForChat(new OkHttpClient.Builder().addInterceptor(breaker), network);
+        retryingHttp = http.newBuilder().retryOnConnectionFailure(true).build();
         buckets = new RateLimitBuckets(clock);
     }
 
@@ -77,18 +84,19 @@ public final class DiscordRest implements AutoCloseable {
 
     @Override
     public void close() {
-        http.close();
+        HttpClients.close(http);
     }
 
     /// Sends the call. Reports only an exception's type, because its message may quote a URL with a token.
     private RestReply send(RestCall call) {
-        try (var answer = http.send(buildRequest(call))) {
+        var client = call.method().equals("GET") ? retryingHttp : http;
+        try (var answer = client.newCall(buildRequest(call)).execute()) {
             buckets.readHeaders(call, answer.headers());
             return readReply(call, answer);
         } catch (CircuitBreaker.OpenException e) {
             return new RestReply.RetryLater(
                     Duration.between(clock.now(), e.until()).plusMillis(1));
-        } catch (DiscordHttp.NotSentException e) {
+        } catch (HttpClients.NotSentException e) {
             return new RestReply.Unreached(call.name() + ": no connection");
         } catch (IOException e) {
             return new RestReply.Unknown(call.name() + ": " + e.getClass().getSimpleName());

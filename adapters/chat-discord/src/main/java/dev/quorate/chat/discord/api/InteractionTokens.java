@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.port.Deadline;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -58,13 +58,11 @@ public final class InteractionTokens {
     }
 
     private void awaitPending(Recipient recipient) {
-        var timeout = NetworkDeadline.of(ANSWER_TIMEOUT);
-        var end = System.nanoTime() + timeout.toNanos();
+        var deadline = Deadline.after(ANSWER_TIMEOUT);
         try {
             synchronized (awaitingToken) {
-                for (var left = timeout.toMillis(); awaitingToken.contains(recipient) && left > 0; ) {
-                    awaitingToken.wait(left);
-                    left = Duration.ofNanos(end - System.nanoTime()).toMillis();
+                while (awaitingToken.contains(recipient) && !deadline.isOver()) {
+                    awaitingToken.wait(deadline.remainingMillis());
                 }
             }
         } catch (InterruptedException _) {

@@ -3,6 +3,7 @@ package dev.quorate.chat.discord.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.UploadBody;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import java.util.Locale;
 import okhttp3.MediaType;
 import okhttp3.MultipartBody;
 import okhttp3.RequestBody;
-import okio.BufferedSink;
-import okio.Okio;
 
 /// Builds a message with a file's title and its attachments, each with a description. A long text is split into files
 /// of whole lines: Discord takes ten of 10 MiB each, and 25 MiB in all. Source: discord-api-docs,
@@ -35,7 +34,6 @@ final class MultipartUpload {
 
     private MultipartUpload() {}
 
-    /// Streams the file while sending, because large files for several rooms at once would not fit into memory.
     static RequestBody buildForm(String channel, ChatClient.Upload file, FileBody from, List<Part> parts) {
         var body = DiscordPayloads.forFile(channel, file.title(), file.comment());
         var form = new MultipartBody.Builder().setType(MultipartBody.FORM);
@@ -64,25 +62,8 @@ final class MultipartUpload {
     }
 
     private static RequestBody streamingBody(Part part, FileBody from) {
-        return new RequestBody() {
-            @Override
-            public MediaType contentType() {
-                return part.name().toLowerCase(Locale.ROOT).endsWith(".png") ? PNG : TEXT;
-            }
-
-            @Override
-            public long contentLength() {
-                return part.length();
-            }
-
-            @Override
-            public void writeTo(BufferedSink sink) throws IOException {
-                try (var stream = from.open()) {
-                    stream.skipNBytes(part.begin());
-                    sink.write(Okio.source(stream), part.length());
-                }
-            }
-        };
+        var type = part.name().toLowerCase(Locale.ROOT).endsWith(".png") ? PNG : TEXT;
+        return new UploadBody(type, from, part.begin(), part.length());
     }
 
     /// Splits the body. Each part but the last ends after a whole line, unless that line is longer than a part.

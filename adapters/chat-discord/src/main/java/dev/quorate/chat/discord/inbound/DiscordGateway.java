@@ -2,13 +2,13 @@ package dev.quorate.chat.discord.inbound;
 
 import com.neovisionaries.ws.client.WebSocketFactory;
 import dev.quorate.chat.discord.api.CircuitBreaker;
-import dev.quorate.chat.discord.api.DiscordHttp;
 import dev.quorate.chat.discord.api.DiscordRest;
 import dev.quorate.chat.discord.api.DiscordToken;
 import dev.quorate.chat.discord.api.SessionStartLimit;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.NetworkDeadline;
@@ -36,6 +36,7 @@ import net.dv8tion.jda.api.utils.Compression;
 import net.dv8tion.jda.api.utils.cache.CacheFlag;
 import net.dv8tion.jda.api.utils.messages.MessageRequest;
 import okhttp3.ConnectionPool;
+import okhttp3.OkHttpClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -165,7 +166,7 @@ public final class DiscordGateway implements AutoCloseable {
                         address.token().secret(),
                         EnumSet.of(GatewayIntent.GUILD_MESSAGES, GatewayIntent.DIRECT_MESSAGES))
                 .setRestConfig(new RestConfig().setBaseUrl(address.apiUrl()))
-                .setHttpClientBuilder(DiscordHttp.clientBuilder(address.network())
+                .setHttpClientBuilder(HttpClients.routeThrough(new OkHttpClient.Builder(), address.network())
                         .connectionPool(connections)
                         .addInterceptor(breaker))
                 .setSessionController(sessions)

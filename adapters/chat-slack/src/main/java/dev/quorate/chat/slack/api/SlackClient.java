@@ -1,16 +1,19 @@
 package dev.quorate.chat.slack.api;
 
 import com.slack.api.Slack;
+import com.slack.api.SlackConfig;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.model.Message;
 import com.slack.api.model.view.View;
+import com.slack.api.util.http.SlackHttpClient;
 import dev.quorate.chat.slack.cards.BlockKit;
 import dev.quorate.chat.slack.cards.SlackMessage;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -20,13 +23,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /// Calls Slack's Web API through its synchronous client.
 public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseable {
     private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(30);
 
-    private final SlackHttp slack;
+    private final OkHttpClient http;
+    private final Slack sdk;
     private final SlackToken token;
     private final SlackUploader slackUploader;
     private final SlackHistory historyReader;
@@ -35,12 +40,17 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     /// `apiUrl` is the base of the Web API with its slash, `https://slack.com/api/`.
     public SlackClient(String apiUrl, SlackToken token, Network network, Clock clock) {
-        slack = new SlackHttp(apiUrl, network);
+        var config = configureSdk(apiUrl);
+        http = HttpClients.buildForChat(
+                SlackHttpClient.buildOkHttpClient(config).newBuilder(), network);
+        var sdkClient = new SlackHttpClient(http);
+        sdkClient.setConfig(config);
+        sdk = Slack.getInstance(config, sdkClient);
         this.token = token;
-        slackUploader = new SlackUploader(slack.http(), this);
+        slackUploader = new SlackUploader(http, this);
         historyReader = new SlackHistory(this, token, clock);
         pauses = new RateLimitPauses(clock);
-        responseUrls = new ResponseUrls(slack.http(), apiUrl, clock);
+        responseUrls = new ResponseUrls(http, apiUrl, clock);
     }
 
     public void rememberResponseUrl(String channel, String user, String url) {
@@ -188,12 +198,12 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     /// Returns the SDK, set up with the same URL and the same timeouts.
     public Slack sdk() {
-        return slack.sdk();
+        return sdk;
     }
 
     @Override
     public void close() {
-        slack.close();
+        HttpClients.close(http);
     }
 
     private <A extends SlackApiTextResponse, T> Result<T> callIn(
@@ -225,15 +235,27 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
                     : errorToResult(name, answer.getError());
         } catch (SlackApiException e) {
             return statusToResult(name, e.getResponse().code(), e.getResponse().header("Retry-After"));
-        } catch (SlackHttp.NotSentException e) {
+        } catch (HttpClients.NotSentException e) {
             return new Result.Unreached<>(name + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
             return new Result.Unknown<>(name + ": " + e.getClass().getSimpleName());
         }
     }
 
+    private static SlackConfig configureSdk(String apiUrl) {
+        var config = new SlackConfig();
+        config.setMethodsEndpointUrlPrefix(apiUrl);
+        // Each kind of statistics has a thread that never ends. The general switch misses this one.
+        config.getSCIM2Config().setStatsEnabled(false);
+        config.setStatsEnabled(false);
+        config.setTokenExistenceVerificationEnabled(false);
+        // The SDK has its own reading of HTTPS_PROXY, which knows no NO_PROXY.
+        config.setProxyUrl(null);
+        return config;
+    }
+
     private MethodsClient methods() {
-        return slack.sdk().methods(token.secret());
+        return sdk.methods(token.secret());
     }
 
     private <T> Result<T> errorToResult(String name, String error) {

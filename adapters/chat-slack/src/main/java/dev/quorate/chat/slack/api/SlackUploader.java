@@ -5,6 +5,8 @@ import com.slack.api.methods.response.files.FilesGetUploadURLExternalResponse;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.delivery.chat.UploadBody;
+import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.util.List;
@@ -13,9 +15,6 @@ import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
-import okhttp3.RequestBody;
-import okio.BufferedSink;
-import okio.Okio;
 
 /// Uploads a file in three calls: get a URL, send the bytes there, post the message. Nothing is visible before the
 /// last call, so an upload that fails earlier can be restarted.
@@ -50,8 +49,11 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
         if (url == null) {
             return new Result.Unreached<>("files.getUploadURLExternal: the answer has no URL");
         }
-        var request = new Request.Builder().url(url).post(streamingBody(body)).build();
-        var timeout = SlackHttp.CALL_TIMEOUT.plusSeconds(body.length() / MIN_BYTES_PER_SECOND);
+        var request = new Request.Builder()
+                .url(url)
+                .post(new UploadBody(OCTET_STREAM, body, 0, body.length()))
+                .build();
+        var timeout = HttpClients.CHAT_CALL_TIMEOUT.plusSeconds(body.length() / MIN_BYTES_PER_SECOND);
         var client = http.newBuilder().callTimeout(NetworkDeadline.of(timeout)).build();
         try (var answer = client.newCall(request).execute()) {
             return answer.isSuccessful()
@@ -60,27 +62,6 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
         } catch (IOException e) {
             return new Result.Unreached<>("upload: " + e.getClass().getSimpleName());
         }
-    }
-
-    private static RequestBody streamingBody(FileBody body) {
-        return new RequestBody() {
-            @Override
-            public MediaType contentType() {
-                return OCTET_STREAM;
-            }
-
-            @Override
-            public long contentLength() {
-                return body.length();
-            }
-
-            @Override
-            public void writeTo(BufferedSink sink) throws IOException {
-                try (var source = Okio.source(body.open())) {
-                    sink.writeAll(source);
-                }
-            }
-        };
     }
 
     /// Nothing is visible before the last call, so an earlier one that broke off has had no effect.

@@ -7,6 +7,7 @@ import com.slack.api.socket_mode.request.DisconnectMessage;
 import com.slack.api.socket_mode.request.HelloMessage;
 import com.slack.api.socket_mode.response.MapResponse;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -71,8 +72,8 @@ final class SocketSession extends WebSocketClient {
             return false;
         }
         connect();
-        var end = System.nanoTime() + timeout.toNanos();
-        while (System.nanoTime() < end && ended.getCount() > 0) {
+        var deadline = Deadline.afterExactly(timeout);
+        while (!deadline.isOver() && ended.getCount() > 0) {
             if (helloReceived.await(20, TimeUnit.MILLISECONDS)) {
                 return true;
             }

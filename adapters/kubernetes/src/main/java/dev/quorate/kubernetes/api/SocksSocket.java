@@ -7,16 +7,14 @@ import java.io.IOException;
 import java.io.Serial;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
-import javax.net.SocketFactory;
 
-/// Makes sockets that connect through a SOCKS5 proxy, which also resolves the name. Java's own SOCKS takes its login
-/// only from a setting of the whole process.
-final class SocksSockets extends SocketFactory {
+/// A socket that connects through a SOCKS5 proxy, which also resolves the name. Java's own SOCKS, which OkHttp uses,
+/// takes its login only from a setting of the whole process, and offers the name of the local user if that has none.
+final class SocksSocket extends Socket {
     private static final int VERSION = 5;
     private static final int LOGIN_VERSION = 1;
     private static final int NO_LOGIN = 0;
@@ -39,28 +37,24 @@ final class SocksSockets extends SocketFactory {
         }
     }
 
-    SocksSockets(WebProxy proxy) {
+    SocksSocket(WebProxy proxy) {
+        super(Proxy.NO_PROXY);
         this.proxy = proxy;
     }
 
     @Override
-    public Socket createSocket() {
-        return new Socket(Proxy.NO_PROXY) {
-            @Override
-            public void connect(SocketAddress target, int millis) throws IOException {
-                super.connect(new InetSocketAddress(proxy.host(), proxy.port()), millis);
-                setSoTimeout(millis);
-                var in = new DataInputStream(getInputStream());
-                logIn(this, in);
-                openTunnel(this, in, (InetSocketAddress) target);
-                setSoTimeout(0);
-            }
-        };
+    public void connect(SocketAddress target, int millis) throws IOException {
+        super.connect(new InetSocketAddress(proxy.host(), proxy.port()), millis);
+        setSoTimeout(millis);
+        var in = new DataInputStream(getInputStream());
+        logIn(in);
+        openTunnel(in, (InetSocketAddress) target);
+        setSoTimeout(0);
     }
 
-    private void logIn(Socket socket, DataInputStream in) throws IOException {
+    private void logIn(DataInputStream in) throws IOException {
         var login = proxy.login();
-        socket.getOutputStream()
+        getOutputStream()
                 .write(
                         login.isPresent()
                                 ? new byte[] {VERSION, 2, NO_LOGIN, PASSWORD}
@@ -79,14 +73,14 @@ final class SocksSockets extends SocketFactory {
         request.write(LOGIN_VERSION);
         writeText(request, login.get().user());
         writeText(request, login.get().password());
-        request.writeTo(socket.getOutputStream());
+        request.writeTo(getOutputStream());
         in.skipNBytes(1);
         if (in.readUnsignedByte() != 0) {
             throw new Refused("refuses the user and password");
         }
     }
 
-    private static void openTunnel(Socket socket, DataInputStream in, InetSocketAddress target) throws IOException {
+    private void openTunnel(DataInputStream in, InetSocketAddress target) throws IOException {
         var request = new ByteArrayOutputStream();
         request.writeBytes(new byte[] {VERSION, CONNECT, 0});
         var host = target.getHostString();
@@ -100,7 +94,7 @@ final class SocksSockets extends SocketFactory {
         }
         request.write(target.getPort() >> 8);
         request.write(target.getPort());
-        request.writeTo(socket.getOutputStream());
+        request.writeTo(getOutputStream());
 
         var reply = in.readNBytes(4);
         if (reply.length < 4 || reply[1] != 0) {
@@ -121,29 +115,5 @@ final class SocksSockets extends SocketFactory {
         }
         request.write(bytes.length);
         request.writeBytes(bytes);
-    }
-
-    @Override
-    public Socket createSocket(String host, int port) throws IOException {
-        throw unused();
-    }
-
-    @Override
-    public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-        throw unused();
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port) throws IOException {
-        throw unused();
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-        throw unused();
-    }
-
-    private static ProtocolException unused() {
-        return new ProtocolException("OkHttp connects its sockets itself");
     }
 }
