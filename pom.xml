@@ -407,11 +407,6 @@
         <version>0.13.0</version>
       </dependency>
       <dependency>
-        <groupId>com.github.davidmoten</groupId>
-        <artifactId>aws-lightweight-client-java</artifactId>
-        <version>0.1.24</version>
-      </dependency>
-      <dependency>
         <groupId>com.exceptionfactory.jagged</groupId>
         <artifactId>jagged-api</artifactId>
         <version>1.0.0</version>

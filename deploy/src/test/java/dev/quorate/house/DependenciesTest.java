@@ -25,7 +25,8 @@ final class DependenciesTest {
             "com.fasterxml.jackson.datatype", "jackson-bom",
             "org.junit.jupiter", "junit-bom",
             "io.grpc", "grpc-bom",
-            "io.netty", "netty-bom");
+            "io.netty", "netty-bom",
+            "software.amazon.awssdk", "bom");
 
     @Test
     void the_table_of_dependencies_is_what_the_poms_say() {

@@ -1,7 +1,6 @@
 package dev.quorate.snapshot;
 
 import dev.quorate.core.network.Network;
-import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.net.URI;
 
@@ -16,8 +15,7 @@ public record S3Bucket(
         String prefix,
         String region,
         S3Credentials credentials,
-        IoSupplier<Network> network,
-        Clock clock) {
+        IoSupplier<Network> network) {
 
     /// Reads at each use what may change while the bot runs.
     public interface IoSupplier<T> {

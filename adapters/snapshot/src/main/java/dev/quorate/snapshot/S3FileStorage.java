@@ -1,20 +1,20 @@
 package dev.quorate.snapshot;
 
-import com.github.davidmoten.aws.lw.client.HttpMethod;
-import com.github.davidmoten.aws.lw.client.xml.XmlElement;
+import com.google.common.io.CountingInputStream;
 import dev.quorate.core.port.Cancellation;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import okio.Buffer;
+import okio.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 
 /// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with them.
 public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStorage {
@@ -22,9 +22,6 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
     static final int PART_BYTES = 8 << 20;
 
     private static final int RANGE_BYTES = 4 << 20;
-
-    /// A file up to this size needs no buffer for a whole part.
-    private static final int INITIAL_BUFFER_BYTES = 64 << 10;
 
     /// Enough for 50,000 snapshots, or a month of a change log.
     private static final int MAX_LIST_PAGES = 100;
@@ -36,158 +33,172 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
 
     @Override
     public Session openSession(Cancellation cancellation) throws IOException {
-        return new BucketSession(new S3Client(bucket, cancellation), bucket.prefix() + cluster + "/");
+        return new BucketSession(new S3Caller(bucket, cancellation), bucket.name(), bucket.prefix() + cluster + "/");
     }
 
-    private record BucketSession(S3Client s3, String prefix) implements Session {
+    private record BucketSession(S3Caller caller, String bucket, String prefix) implements Session {
 
         @Override
         public List<Entry> listEntries() throws IOException {
             var entries = new ArrayList<Entry>();
-            var query = new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
             // Alibaba OSS would send only 100 a page.
-            query.put("max-keys", "1000");
+            var request = ListObjectsV2Request.builder()
+                    .bucket(bucket)
+                    .prefix(prefix)
+                    .delimiter("/")
+                    .maxKeys(1000);
             for (var pages = 0; pages < MAX_LIST_PAGES; pages++) {
-                var page = s3.sendForXml(HttpMethod.GET, "", query, new byte[0]);
-                for (var object : page.childrenWithName("Contents")) {
-                    var key = S3Client.childText(object, "Key");
-                    if (key.startsWith(prefix)) {
-                        var version = S3Client.childText(object, "ETag") + S3Client.childText(object, "LastModified");
-                        entries.add(new Entry(key.substring(prefix.length()), parseSize(object), version));
+                var page = caller.list(request.build());
+                for (var object : page.contents()) {
+                    if (object.key() == null || object.size() == null) {
+                        throw new IOException("its list has an object without a name or a size");
+                    }
+                    if (object.key().startsWith(prefix)) {
+                        var version = object.eTag() + object.lastModified();
+                        entries.add(new Entry(object.key().substring(prefix.length()), object.size(), version));
                     }
                 }
-                if (!S3Client.childText(page, "IsTruncated").equals("true")) {
+                if (!Boolean.TRUE.equals(page.isTruncated())) {
                     return entries;
                 }
-                query.put("continuation-token", S3Client.childText(page, "NextContinuationToken"));
+                request.continuationToken(page.nextContinuationToken());
             }
             throw new IOException(
                     "its list has more than " + MAX_LIST_PAGES + " pages. Delete old files under " + prefix);
         }
 
-        private static long parseSize(XmlElement object) throws IOException {
-            try {
-                return Long.parseLong(S3Client.childText(object, "Size"));
-            } catch (NumberFormatException e) {
-                throw new IOException("its list has an object without a size", e);
-            }
-        }
-
         @Override
         public InputStream read(String name) throws IOException {
-            var ranges = new RangeInputStream(s3, prefix + name);
-            var _ = ranges.currentPart();
-            return ranges;
+            return new RangeInputStream(caller, bucket, prefix + name);
         }
 
         @Override
         public Upload write(String name) {
-            return new S3Upload(s3, prefix + name);
+            return new S3Upload(caller, bucket, prefix + name);
         }
 
         @Override
         public void delete(String name) throws IOException {
-            s3.send(HttpMethod.DELETE, prefix + name, Map.of(), new byte[0]);
+            caller.delete(s3 -> s3.deleteObject(to -> to.bucket(bucket).key(prefix + name)));
         }
 
         @Override
         public void close() {
-            s3.close();
+            caller.close();
         }
     }
 
+    /// A broken connection costs one range, and not the whole download.
     private static final class RangeInputStream extends InputStream {
-        private final S3Client s3;
-        private final String key;
-        private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
-        private byte[] range = new byte[0];
-        private long fetchedBytes;
-        private boolean isLastRange;
+        private static final int RANGE_NOT_SATISFIABLE = 416;
 
-        RangeInputStream(S3Client s3, String key) {
-            this.s3 = s3;
+        private final S3Caller caller;
+        private final String bucket;
+        private final String key;
+        private long rangeStart;
+        private CountingInputStream range;
+
+        RangeInputStream(S3Caller caller, String bucket, String key) throws IOException {
+            this.caller = caller;
+            this.bucket = bucket;
             this.key = key;
+            range = fetchRange();
+        }
+
+        private CountingInputStream fetchRange() throws IOException {
+            var bytes = "bytes=" + rangeStart + "-" + (rangeStart + RANGE_BYTES - 1);
+            try {
+                return new CountingInputStream(caller.call(
+                        s3 -> s3.getObject(from -> from.bucket(bucket).key(key).range(bytes))));
+            } catch (S3Caller.Refused e) {
+                if (e.status == RANGE_NOT_SATISFIABLE) {
+                    return new CountingInputStream(nullInputStream());
+                }
+                throw e.isNotFound() ? new NoSuchFileException(key) : e;
+            }
         }
 
         @Override
         public int read() throws IOException {
-            return currentPart().read();
+            var one = readNBytes(1);
+            return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
         }
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            return length == 0 ? 0 : currentPart().read(bytes, offset, length);
-        }
-
-        private ByteArrayInputStream currentPart() throws IOException {
-            if (part.available() == 0 && !isLastRange) {
-                range = s3.readRange(key, fetchedBytes, RANGE_BYTES, range);
-                fetchedBytes += range.length;
-                isLastRange = range.length != RANGE_BYTES;
-                part = new ByteArrayInputStream(range);
+            var count = range.read(bytes, offset, length);
+            if (count >= 0 || range.getCount() != RANGE_BYTES) {
+                return count;
             }
-            return part;
+            rangeStart += RANGE_BYTES;
+            range = fetchRange();
+            return range.read(bytes, offset, length);
         }
     }
 
-    /// The library's own helper for this has no bound on the parts in flight.
+    /// The SDK's own upload in parts needs its asynchronous client, and with it Netty or native code.
     private static final class S3Upload implements Upload {
         private static final Logger LOG = LoggerFactory.getLogger(S3FileStorage.class);
 
-        private final S3Client s3;
+        private final S3Caller caller;
+        private final String bucket;
         private final String key;
-        private final StringBuilder sentPartsXml = new StringBuilder();
-        private byte[] part = new byte[INITIAL_BUFFER_BYTES];
-        private int partCount;
-        private int bufferedBytes;
+        private final List<CompletedPart> sentParts = new ArrayList<>();
+        private final Buffer unsent = new Buffer();
         private Optional<String> upload = Optional.empty();
 
-        S3Upload(S3Client s3, String key) {
-            this.s3 = s3;
+        S3Upload(S3Caller caller, String bucket, String key) {
+            this.caller = caller;
+            this.bucket = bucket;
             this.key = key;
         }
 
         @Override
         public void add(byte[] bytes, int offset, int length) throws IOException {
-            for (var done = 0; done < length; ) {
-                if (bufferedBytes == PART_BYTES) {
-                    sendPart(part);
-                } else if (bufferedBytes == part.length) {
-                    part = Arrays.copyOf(part, PART_BYTES);
-                }
-                var taken = Math.min(length - done, part.length - bufferedBytes);
-                System.arraycopy(bytes, offset + done, part, bufferedBytes, taken);
-                bufferedBytes += taken;
-                done += taken;
+            unsent.write(bytes, offset, length);
+            while (unsent.size() > PART_BYTES) {
+                sendPart(unsent.readByteString(PART_BYTES));
             }
         }
 
-        private void sendPart(byte[] bytes) throws IOException {
+        /// A bucket with Object Lock takes no data without a checksum, and MD5 is the one that every provider knows.
+        private void sendPart(ByteString part) throws IOException {
             if (upload.isEmpty()) {
                 abortStaleUploads();
-                upload = Optional.of(S3Client.childText(
-                        s3.sendForXml(HttpMethod.POST, key, Map.of("uploads", ""), new byte[0]), "UploadId"));
+                var created = caller.call(
+                        s3 -> s3.createMultipartUpload(to -> to.bucket(bucket).key(key)));
+                upload = Optional.of(caller.require(created.uploadId()));
             }
-            partCount++;
-            var query = Map.of("partNumber", Integer.toString(partCount), "uploadId", upload.orElseThrow());
-            var tag = s3.send(HttpMethod.PUT, key, query, bytes)
-                    .header("ETag")
-                    .orElseThrow(() -> new IOException("it accepted a part of the upload, but returned no ETag"));
-            sentPartsXml.append("<Part><PartNumber>" + partCount + "</PartNumber><ETag>"
-                    + tag.replace("&", "&amp;").replace("<", "&lt;") + "</ETag></Part>");
-            bufferedBytes = 0;
+            var id = upload.orElseThrow();
+            var number = sentParts.size() + 1;
+            var sent = caller.call(s3 -> s3.uploadPart(
+                    to -> to.bucket(bucket)
+                            .key(key)
+                            .uploadId(id)
+                            .partNumber(number)
+                            .contentMD5(part.md5().base64()),
+                    toBody(part)));
+            sentParts.add(CompletedPart.builder()
+                    .partNumber(number)
+                    .eTag(caller.require(sent.eTag()))
+                    .build());
+        }
+
+        private static RequestBody toBody(ByteString bytes) {
+            return RequestBody.fromContentProvider(
+                    () -> new Buffer().write(bytes).inputStream(), bytes.size(), "application/octet-stream");
         }
 
         /// Parts that a killed bot has left are invisible, and paid for. Not every key may list them.
         private void abortStaleUploads() throws Cancellation.Preempted {
+            var prefix = key.substring(0, key.lastIndexOf('/') + 1);
             try {
-                var prefix = key.substring(0, key.lastIndexOf('/') + 1);
-                for (var open : s3.sendForXml(HttpMethod.GET, "", Map.of("uploads", "", "prefix", prefix), new byte[0])
-                        .childrenWithName("Upload")) {
-                    var left = S3Client.childText(open, "Key");
-                    if (left.startsWith(prefix) && EncryptedStorage.isCopyName(left.substring(prefix.length()))) {
-                        var id = S3Client.childText(open, "UploadId");
-                        s3.send(HttpMethod.DELETE, left, Map.of("uploadId", id), new byte[0]);
+                for (var left : caller.call(s3 ->
+                                s3.listMultipartUploads(in -> in.bucket(bucket).prefix(prefix)))
+                        .uploads()) {
+                    var name = caller.require(left.key());
+                    if (name.startsWith(prefix) && EncryptedStorage.isCopyName(name.substring(prefix.length()))) {
+                        abort(name, left.uploadId());
                     }
                 }
             } catch (Cancellation.Preempted e) {
@@ -197,28 +208,33 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
             }
         }
 
+        private void abort(String name, String id) throws IOException {
+            caller.delete(s3 ->
+                    s3.abortMultipartUpload(to -> to.bucket(bucket).key(name).uploadId(id)));
+        }
+
         @Override
         public void commit() throws IOException {
-            var last = Arrays.copyOf(part, bufferedBytes);
             if (upload.isEmpty()) {
-                s3.send(HttpMethod.PUT, key, Map.of(), last);
+                var whole = unsent.readByteString();
+                caller.call(s3 -> s3.putObject(
+                        to -> to.bucket(bucket).key(key).contentMD5(whole.md5().base64()), toBody(whole)));
                 return;
             }
-            sendPart(last);
-            var list = "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">" + sentPartsXml
-                    + "</CompleteMultipartUpload>";
-            var query = Map.of("uploadId", upload.orElseThrow());
-            var _ = s3.sendForXml(HttpMethod.POST, key, query, list.getBytes(StandardCharsets.UTF_8));
+            sendPart(unsent.readByteString());
+            var id = upload.orElseThrow();
+            var joined = caller.call(s3 -> s3.completeMultipartUpload(
+                    to -> to.bucket(bucket).key(key).uploadId(id).multipartUpload(all -> all.parts(sentParts))));
+            caller.require(joined.eTag() == null ? joined.key() : joined.eTag());
             upload = Optional.empty();
         }
 
         /// After a cancellation this request fails too, and the next upload removes the parts.
         @Override
         public void close() {
-
             try {
                 if (upload.isPresent()) {
-                    s3.send(HttpMethod.DELETE, key, Map.of("uploadId", upload.get()), new byte[0]);
+                    abort(key, upload.get());
                 }
             } catch (IOException e) {
                 LOG.debug("the unfinished upload of {} stays for now", key, e);

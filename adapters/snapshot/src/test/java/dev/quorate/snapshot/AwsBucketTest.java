@@ -3,11 +3,17 @@ package dev.quorate.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Throwables;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.DirectNetwork;
 import dev.quorate.snapshot.FakeAws.Reply;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,20 +21,31 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /// Every address here is that of `FakeAws`.
 @Tag("slow")
 @Tag("programs")
 final class AwsBucketTest {
+    /// The SDK renews a key in its last minute before each request.
+    private static final Duration ENDING_SOON = Duration.ofSeconds(59);
+
+    private static final Duration SILENCE_THAT_EXPIRES = Duration.ofMillis(100);
+
     @TempDir
     Path home;
 
@@ -46,50 +63,16 @@ final class AwsBucketTest {
     }
 
     private S3Credentials credentials(String kind) {
-        var url = aws.url().toString();
-        var token = home.resolve("token").toString();
-        var variables = switch (kind) {
-            case "web" ->
-                Map.of(
-                        "AWS_ENDPOINT_URL_STS",
-                        url,
-                        "AWS_ROLE_ARN",
-                        "arn:aws:iam::1:role/bot",
-                        "AWS_WEB_IDENTITY_TOKEN_FILE",
-                        token);
-            case "container" ->
-                Map.of(
-                        "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-                        url + "/v1/credentials",
-                        "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
-                        token);
-            case "instance" -> Map.of("AWS_EC2_METADATA_SERVICE_ENDPOINT", url);
-            case "file" -> Map.of("AWS_SHARED_CREDENTIALS_FILE", token, "AWS_PROFILE", "bot");
-            default ->
-                Map.of(
-                        "AWS_ACCESS_KEY_ID",
-                        aws.issue("%s").body(),
-                        "AWS_SECRET_ACCESS_KEY",
-                        "hush-secret",
-                        "AWS_SESSION_TOKEN",
-                        "hush-ASIA1");
-        };
-        return new S3Credentials(() ->
-                new AwsEnvironment(variables).credentialSource(AwsEnvironment.CredentialKind.ENVIRONMENT, "eu-west-1"));
+        return Fixtures.credentials(aws.variables(kind, home.resolve("token")), DirectNetwork.INSTANCE);
     }
 
     private FileStorage shelf(String kind) {
+        return shelfAt(aws.url(), credentials(kind));
+    }
+
+    private static FileStorage shelfAt(URI url, S3Credentials credentials) {
         return new S3FileStorage(
-                new S3Bucket(
-                        aws.url(),
-                        "backups",
-                        true,
-                        "",
-                        "eu-west-1",
-                        credentials(kind),
-                        () -> DirectNetwork.INSTANCE,
-                        aws.clock),
-                "prod");
+                new S3Bucket(url, "backups", true, "", "eu-west-1", credentials, () -> DirectNetwork.INSTANCE), "prod");
     }
 
     private static void list(FileStorage fileStorage) throws IOException {
@@ -98,25 +81,37 @@ final class AwsBucketTest {
         }
     }
 
+    /// The log has the causes too.
+    private static void assertKeepsSecrets(Throwable failure) {
+        assertThat(Throwables.getStackTraceAsString(failure)).doesNotContain("hush");
+    }
+
     private static void addPart(FileStorage.Upload upload) throws IOException {
         upload.add(new byte[S3FileStorage.PART_BYTES + 1], 0, S3FileStorage.PART_BYTES + 1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"web", "container", "instance"})
-    void a_key_is_kept_between_visits_and_renewed_during_an_upload_to_a_locked_bucket(String kind) throws IOException {
+    void a_key_is_kept_between_visits(String kind) throws IOException {
         var fileStorage = shelf(kind);
         list(fileStorage);
-        try (var session = fileStorage.openSession(Cancellation.NEVER);
+        list(fileStorage);
+        assertThat(aws.keys).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web", "container", "instance"})
+    void a_key_is_renewed_with_a_rotated_token_during_an_upload_to_a_locked_bucket(String kind) throws IOException {
+        aws.keyLife = ENDING_SOON;
+        try (var session = shelf(kind).openSession(Cancellation.NEVER);
                 var upload = session.write("large");
                 var small = session.write("small")) {
             addPart(upload);
-            assertThat(aws.keys).hasSize(1);
+            var earlierKeys = aws.keys.size();
             aws.identity = "hush+second";
-            Files.writeString(home.resolve("token"), aws.identity);
-            aws.clock.advance(Duration.ofMinutes(56));
+            Files.writeString(home.resolve("token"), "\uFEFF" + aws.identity + "\r\n");
             upload.commit();
-            assertThat(aws.keys).hasSize(2);
+            assertThat(aws.keys).hasSizeGreaterThan(earlierKeys);
             small.add(new byte[1], 0, 1);
             small.commit();
         }
@@ -124,16 +119,35 @@ final class AwsBucketTest {
     }
 
     @Test
-    void a_failed_renewal_matters_only_when_the_key_ends() throws IOException {
-        var fileStorage = shelf("web");
+    void a_failed_renewal_does_not_matter_while_the_key_lasts() throws IOException {
+        aws.keyLife = ENDING_SOON;
+        var fileStorage = shelf("container");
         list(fileStorage);
         aws.identity = "another";
-        aws.clock.advance(Duration.ofMinutes(56));
         list(fileStorage);
-        aws.clock.advance(Duration.ofMinutes(4));
-        assertThatThrownBy(() -> list(fileStorage))
-                .hasMessageContaining("InvalidIdentityToken")
-                .hasMessageNotContaining("hush");
+        assertThat(aws.refusals).isNotEmpty();
+    }
+
+    @Test
+    void a_refused_identity_is_not_quoted() {
+        aws.identity = "another";
+        assertThatThrownBy(() -> list(shelf("web")))
+                .hasMessageContaining("STS answers HTTP 400 InvalidIdentityToken")
+                .satisfies(AwsBucketTest::assertKeepsSecrets);
+    }
+
+    @Test
+    void an_instance_is_never_asked_without_a_session() {
+        aws.next.add(new Reply(403, ""));
+        assertThatThrownBy(() -> list(shelf("instance")))
+                .hasMessageEndingWith("the instance role: it answers HTTP 403");
+        assertThat(aws.calls).hasSize(1);
+    }
+
+    @Test
+    void an_instance_without_a_role_is_explained() {
+        aws.next.addAll(List.of(new Reply(200, "hush-session"), new Reply(404, "")));
+        assertThatThrownBy(() -> list(shelf("instance"))).hasMessageEndingWith("Attach an instance profile");
     }
 
     @Test
@@ -152,35 +166,76 @@ final class AwsBucketTest {
             Files.writeString(home.resolve("token"), aws.issue("""
                 \uFEFF[bot]
                 aws_access_key_id = %s
-                aws_secret_access_key=hush
-                aws_session_token = %s
+                AWS_SECRET_ACCESS_KEY=hush
+                  aws_session_token = %s
                 [default]
                 aws_access_key_id = other
-                """).body());
+                """).body().replace("\n", "\r\n"));
             list(fileStorage);
-            aws.clock.advance(Duration.ofHours(2));
+            aws.keys.replaceAll((_, _) -> Instant.EPOCH);
         }
         assertThat(aws.refusals).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'[bot]\nhush', Expected an '=' sign defining a property on line 2",
+        "'[bot]\ncredential_process = echo hush', the key id or the secret is missing",
+        "'[bot]\naws_access_key_id=a\naws_secret_access_key=b\naws_session_token=hush\u00e9', not one line of ASCII"
+    })
+    void a_credentials_file_without_a_key_is_refused_with_the_cause(String text, String cause) throws IOException {
+        Files.writeString(home.resolve("token"), text);
+        assertThatThrownBy(() -> list(shelf("file")))
+                .hasMessageEndingWith(cause)
+                .satisfies(AwsBucketTest::assertKeepsSecrets);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web", "instance"})
+    void the_files_of_the_aws_command_are_not_read(String kind) throws IOException {
+        var broken = Files.writeString(home.resolve("config"), "[default").toString();
+        System.setProperty("aws.configFile", broken);
+        System.setProperty("aws.sharedCredentialsFile", broken);
+        list(shelf(kind));
+    }
+
+    @Test
+    void the_first_source_that_is_set_is_used() throws IOException {
+        var variables = new HashMap<String, String>();
+        var names = new ArrayList<String>();
+        for (var kind : List.of("instance", "container", "file", "web", "session")) {
+            variables.putAll(aws.variables(kind, Path.of("file")));
+            names.addFirst(
+                    Fixtures.credentials(variables, DirectNetwork.INSTANCE).describeSource());
+        }
+        assertThat(names)
+                .containsExactly(
+                        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
+                        "the web identity for arn:aws:iam::1:role/bot",
+                        "the profile bot in file",
+                        "the container's role",
+                        "the instance role");
     }
 
     /// Choosing a source opens no connection.
     @Test
     void forgotten_keys_choose_no_metadata_service() {
-        var environment = new AwsEnvironment(Map.of("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "/v2"));
-        assertThatThrownBy(() -> environment.credentialSource(AwsEnvironment.CredentialKind.ENVIRONMENT, "eu-west-1"))
-                .hasMessageStartingWith("I have no credentials");
+        var credentials =
+                Fixtures.credentials(Map.of("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "/v2"), DirectNetwork.INSTANCE);
+        assertThatThrownBy(credentials::describeSource).hasMessageStartingWith("I have no credentials");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"container", "instance"})
-    void a_metadata_service_is_not_asked_through_the_proxy(String kind) throws IOException {
-        try (var proxy = new FakeAws();
-                var web = new AwsHttpClient(
-                        Network.of(Map.of("HTTP_PROXY", proxy.url().toString()), Optional.empty()),
-                        aws.clock,
-                        Cancellation.NEVER)) {
-            assertThat(credentials(kind).currentKey(web, aws.clock).id()).isEqualTo("ASIA1");
-            assertThat(proxy.calls).isEmpty();
+    @CsvSource({"container, 0", "instance, 0", "web, 1"})
+    void only_sts_is_asked_through_the_proxy(String kind, int proxied) throws IOException {
+        try (var proxy = new FakeAws()) {
+            var network = Network.of(Map.of("HTTP_PROXY", proxy.url().toString()), Optional.empty());
+            var variables = aws.variables(kind, home.resolve("token"));
+            assertThat(Fixtures.credentials(variables, network)
+                            .resolveCredentials()
+                            .accessKeyId())
+                    .isEqualTo("ASIA1");
+            assertThat(proxy.calls).hasSize(proxied);
         }
     }
 
@@ -191,43 +246,91 @@ final class AwsBucketTest {
             aws.next.add(new Reply(200, answer));
             assertThatThrownBy(() -> list(shelf(kind)))
                     .isInstanceOf(IOException.class)
-                    .hasMessageNotContaining("hush");
+                    .satisfies(AwsBucketTest::assertKeepsSecrets);
         }
     }
 
     @Test
-    void pauses_grow_after_slow_down_and_the_tries_end() {
+    void the_pause_after_slow_down_can_be_canceled() throws IOException {
         aws.next.addAll(Collections.nCopies(20, Reply.error(503, "SlowDown", "")));
-        assertThatThrownBy(() -> list(shelf("session"))).hasMessageEndingWith("503 SlowDown");
-        assertThat(aws.calls).hasSize(8);
-        for (var at = 0; at < 6; at++) {
-            assertThat(Duration.between(aws.calls.get(at), aws.calls.get(at + 1))
-                            .toMillis())
-                    .isBetween(250L << at, 500L << at);
+        try (var session = shelf("session").openSession(cancelWhen(() -> !aws.calls.isEmpty()))) {
+            assertThatThrownBy(session::listEntries).isInstanceOf(Cancellation.Preempted.class);
         }
     }
 
     @Test
-    void an_error_inside_a_success_is_retried_and_the_brake_is_checked_meanwhile() throws IOException {
-        var checks = new ArrayList<Instant>();
-        try (var session = shelf("session").openSession(() -> checks.add(aws.clock.now()));
+    void a_canceled_call_hangs_up_on_a_silent_server() throws Exception {
+        try (var silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            var accepted = new FutureTask<>(silent::accept);
+            Thread.ofVirtual().start(accepted);
+            var shelf = shelfAt(URI.create("http://127.0.0.1:" + silent.getLocalPort()), credentials("session"));
+            try (var session = shelf.openSession(cancelWhen(accepted::isDone))) {
+                assertThatThrownBy(session::listEntries).isInstanceOf(Cancellation.Preempted.class);
+                try (var connection = accepted.get()) {
+                    connection.setSoTimeout(Math.toIntExact(Await.DEADLINE.toMillis()));
+                    connection.getInputStream().transferTo(OutputStream.nullOutputStream());
+                }
+            }
+        }
+    }
+
+    private static Cancellation cancelWhen(BooleanSupplier condition) {
+        return () -> {
+            if (condition.getAsBoolean()) {
+                throw new Cancellation.Preempted("a run");
+            }
+        };
+    }
+
+    @Test
+    void an_interrupt_ends_a_call_and_stays_set() throws IOException {
+        aws.next.add(FakeAws.STALL);
+        try (var session =
+                shelf("session").openSession(() -> Thread.currentThread().interrupt())) {
+            assertThatThrownBy(session::listEntries).hasMessage("I am shutting down");
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
+    void a_damaged_part_and_an_error_inside_a_success_are_retried() throws IOException {
+        try (var session = shelf("session").openSession(Cancellation.NEVER);
                 var upload = session.write("large")) {
             addPart(upload);
-            aws.next.add(new Reply(200, ""));
-            aws.next.addAll(Collections.nCopies(5, Reply.error(200, "InternalError", "")));
+            aws.next.addAll(List.of(
+                    Reply.error(400, "BadDigest", ""), new Reply(200, ""), Reply.error(200, "InternalError", "")));
+            var before = aws.calls.size();
             upload.commit();
+            assertThat(aws.calls).hasSize(before + 4);
         }
-        assertThat(aws.next).isEmpty();
-        for (var at = 1; at < checks.size(); at++) {
-            assertThat(Duration.between(checks.get(at - 1), checks.get(at))).isLessThan(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<html><body>Log in</body></html>", "<!DOCTYPE html><p>Log in<br>", "Log in", ""})
+    void a_login_page_passes_neither_for_an_empty_bucket_nor_for_a_finished_upload(String page) throws IOException {
+        try (var session = shelf("session").openSession(Cancellation.NEVER);
+                var upload = session.write("large")) {
+            aws.next.add(new Reply(200, page));
+            assertThatThrownBy(session::listEntries).hasMessageContaining("does not answer as S3 does");
+            addPart(upload);
+            aws.next.addAll(List.of(new Reply(200, ""), new Reply(200, page)));
+            assertThatThrownBy(upload::commit).hasMessageContaining("does not answer as S3 does");
         }
+    }
+
+    @Test
+    void an_endless_answer_is_not_kept() {
+        aws.next.add(new Reply(200, " ".repeat(9 << 20)));
+        assertThatThrownBy(() -> list(shelf("session"))).hasMessageContaining("answers with more than 8");
     }
 
     @Test
     void a_refusal_is_quoted_without_secrets_and_not_retried() {
         aws.next.add(Reply.error(403, "AccessDenied", "No s3:ListBucket for hush-ASIA1, " + "0f".repeat(32)));
         assertThatThrownBy(() -> list(shelf("session")))
-                .hasMessageEndingWith("403 AccessDenied: No s3:ListBucket for [hidden], [hidden]");
+                .hasMessageEndingWith("403 AccessDenied: No s3:ListBucket for [redacted], [redacted]")
+                .satisfies(AwsBucketTest::assertKeepsSecrets);
+        assertThat(aws.calls).hasSize(1);
     }
 
     @ParameterizedTest
@@ -244,11 +347,17 @@ final class AwsBucketTest {
     }
 
     @Test
-    void a_body_that_stalls_is_given_up() throws IOException {
+    void a_body_that_stalls_is_given_up_and_not_asked_for_again() {
         aws.next.add(FakeAws.STALL);
-        try (var session = shelf("session").openSession(() -> aws.clock.advance(Duration.ofSeconds(11)))) {
-            assertThatThrownBy(session::listEntries).hasMessageEndingWith("did not answer for 30 s");
+        try (var transport = new AwsTransport(DirectNetwork.INSTANCE, SILENCE_THAT_EXPIRES);
+                var s3 = AwsClients.configure(S3Client.builder(), "eu-west-1")
+                        .endpointOverride(aws.url())
+                        .credentialsProvider(credentials("session"))
+                        .httpClient(transport)
+                        .build()) {
+            assertThatThrownBy(s3::listBuckets).hasMessageContaining(aws.url() + " does not answer");
         }
+        assertThat(aws.calls).hasSizeLessThan(2);
     }
 
     @Test
@@ -259,7 +368,7 @@ final class AwsBucketTest {
         try (var session = shelf("session").openSession(Cancellation.NEVER);
                 var keyless = shelf("web").openSession(Cancellation.NEVER)) {
             assertThatThrownBy(() -> session.read("one")).isInstanceOf(NoSuchFileException.class);
-            assertThatThrownBy(() -> session.read("one")).isExactlyInstanceOf(IOException.class);
+            assertThatThrownBy(() -> session.read("one")).hasMessageContaining("Create the bucket backups");
             assertThatThrownBy(() -> keyless.read("one")).isExactlyInstanceOf(IOException.class);
         }
     }

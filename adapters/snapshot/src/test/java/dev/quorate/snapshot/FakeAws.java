@@ -1,14 +1,15 @@
 package dev.quorate.snapshot;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.core.testing.SettableClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -19,12 +20,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 
 /// A bucket with Object Lock, STS, IMDSv2 and a container's agent on one port of loopback. It keeps no objects and
 /// computes no signatures; `S3FileStorageTest` has a server for those.
 final class FakeAws implements AutoCloseable {
     /// Sends half of its body, and then nothing.
     static final Reply STALL = new Reply(200, "<ListBucket");
+
+    /// Those of the newer checksums and of the chunked encoding, which other providers refuse.
+    private static final Pattern AWS_ONLY_HEADER =
+            Pattern.compile("(?i)checksum|trailer|x-amz-te|decoded-content-length|(content|transfer)-encoding|expect");
 
     record Reply(int status, String body) {
         static Reply error(int status, String code, String message) {
@@ -35,15 +41,14 @@ final class FakeAws implements AutoCloseable {
         }
     }
 
-    final SettableClock clock = new SettableClock(Fixtures.NOON);
-
     /// The answers to the next requests, whatever they ask.
     final List<Reply> next = new CopyOnWriteArrayList<>();
 
-    final List<Instant> calls = new CopyOnWriteArrayList<>();
+    final List<Headers> calls = new CopyOnWriteArrayList<>();
     final List<Reply> refusals = new CopyOnWriteArrayList<>();
     final Map<String, Instant> keys = new ConcurrentHashMap<>();
-    volatile String identity = "hush+first";
+    volatile String identity = "eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJib3QifQ.hush-first_signature";
+    volatile Duration keyLife = Duration.ofHours(1);
     private final HttpServer server;
 
     FakeAws() throws IOException {
@@ -56,9 +61,41 @@ final class FakeAws implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
+    /// Returns the variables that choose this server as a source. `file` has the token, or the profile `bot`.
+    Map<String, String> variables(String kind, Path file) {
+        var url = url().toString();
+        return switch (kind) {
+            case "web" ->
+                Map.of(
+                        "AWS_ENDPOINT_URL_STS",
+                        url,
+                        "AWS_ROLE_ARN",
+                        "arn:aws:iam::1:role/bot",
+                        "AWS_WEB_IDENTITY_TOKEN_FILE",
+                        file.toString());
+            case "container" -> {
+                // The SDK takes these from the process. The second keeps a relative address on this server too.
+                System.setProperty("aws.containerCredentialsFullUri", url + "/v1/credentials");
+                System.setProperty("aws.containerServiceEndpoint", url);
+                yield Map.of(
+                        "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+                        url + "/v1/credentials",
+                        "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
+                        file.toString());
+            }
+            case "instance" -> Map.of("AWS_EC2_METADATA_SERVICE_ENDPOINT", url + "/");
+            case "file" -> Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString(), "AWS_PROFILE", "bot");
+            default ->
+                Map.of(
+                        "AWS_ACCESS_KEY_ID", issue("%s").body(),
+                        "AWS_SECRET_ACCESS_KEY", "hush-secret",
+                        "AWS_SESSION_TOKEN", "hush-ASIA1");
+        };
+    }
+
     private void serve(HttpExchange call) throws IOException {
         var body = call.getRequestBody().readAllBytes();
-        calls.add(clock.now());
+        calls.add(call.getRequestHeaders());
         var reply = next.isEmpty() ? reply(call, body) : next.removeFirst();
         if (reply.status() != 200) {
             refusals.add(reply);
@@ -92,7 +129,7 @@ final class FakeAws implements AutoCloseable {
 
     private Reply sts(HttpExchange call, String form) {
         var fields = List.of(URLDecoder.decode(form, StandardCharsets.UTF_8).split("&", -1));
-        return header(call, "Content-Type").equals("application/x-www-form-urlencoded")
+        return header(call, "Content-Type").startsWith("application/x-www-form-urlencoded")
                         && fields.containsAll(List.of(
                                 "Action=AssumeRoleWithWebIdentity",
                                 "Version=2011-06-15",
@@ -113,10 +150,10 @@ final class FakeAws implements AutoCloseable {
                                 + "</Message></Error></ErrorResponse>");
     }
 
-    /// Makes the key `ASIA1`, `ASIA2` and so on, good for an hour. `form` gets its id, token and end.
+    /// Makes the key `ASIA1`, `ASIA2` and so on, good for `keyLife`. `form` gets its id, token and end.
     Reply issue(String form) {
         var id = "ASIA" + (keys.size() + 1);
-        var end = clock.now().plus(Duration.ofHours(1));
+        var end = Instant.now().plus(keyLife);
         keys.put(id, end);
         return new Reply(200, form.formatted(id, "hush-" + id, end));
     }
@@ -130,7 +167,7 @@ final class FakeAws implements AutoCloseable {
                 || !signature.contains("x-amz-security-token")) {
             return Reply.error(403, "InvalidAccessKeyId", "");
         }
-        if (!end.isAfter(clock.now())) {
+        if (!end.isAfter(Instant.now())) {
             return Reply.error(400, "ExpiredToken", "");
         }
         if (call.getRequestMethod().equals("PUT")
@@ -141,7 +178,11 @@ final class FakeAws implements AutoCloseable {
                 && !header(call, "Content-MD5").equals(md5(body))) {
             return Reply.error(400, "InvalidRequest", "Object Lock needs Content-MD5");
         }
-        return new Reply(200, "<Result><UploadId>1</UploadId></Result>");
+        if (call.getRequestHeaders().keySet().stream().anyMatch(AWS_ONLY_HEADER.asPredicate())) {
+            return Reply.error(
+                    501, "NotImplemented", call.getRequestHeaders().keySet().toString());
+        }
+        return new Reply(200, "<Result><Name>backups</Name><UploadId>1</UploadId><ETag>1</ETag></Result>");
     }
 
     private static String md5(byte[] body) {
@@ -160,5 +201,6 @@ final class FakeAws implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        System.getProperties().keySet().removeIf(name -> name.toString().startsWith("aws."));
     }
 }

@@ -3,12 +3,14 @@ package dev.quorate.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Random;
 
 /// Files and programs for the tests of this module.
@@ -27,6 +29,12 @@ final class Fixtures {
         var content = new byte[bytes];
         new Random(bytes).nextBytes(content);
         return snapshot(Files.write(file, content), 7);
+    }
+
+    /// Takes the first source that these variables name.
+    static S3Credentials credentials(Map<String, String> variables, Network network) {
+        return new S3Credentials(() -> AwsCredentialSource.of(
+                AwsEnvironment.CredentialKind.ENVIRONMENT, new AwsEnvironment(variables), "eu-west-1", () -> network));
     }
 
     static String tool(String name) throws IOException {

@@ -11,8 +11,8 @@ import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.SnapshotSettings;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.snapshot.AgeKeys;
+import dev.quorate.snapshot.AwsCredentialSource;
 import dev.quorate.snapshot.AwsEnvironment;
-import dev.quorate.snapshot.CredentialSource;
 import dev.quorate.snapshot.EncryptedChangeLogStorage;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
@@ -20,7 +20,6 @@ import dev.quorate.snapshot.FileStorage;
 import dev.quorate.snapshot.FolderFileStorage;
 import dev.quorate.snapshot.LocalChangeReplayer;
 import dev.quorate.snapshot.LocalRestoreTester;
-import dev.quorate.snapshot.S3AccessKey;
 import dev.quorate.snapshot.S3Bucket;
 import dev.quorate.snapshot.S3Credentials;
 import dev.quorate.snapshot.S3FileStorage;
@@ -99,31 +98,20 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         };
     }
 
-    private S3Bucket createBucket(SnapshotSettings.S3 s3) {
-        return new S3Bucket(
-                s3.server(),
-                s3.bucket(),
-                s3.isPathStyle(),
-                s3.prefix(),
-                s3.region(),
-                new S3Credentials(() -> credentialSource(s3)),
-                () -> Network.of(System.getenv(), s3.caFile().or(() -> new AwsEnvironment(System.getenv()).caBundle())),
-                clock);
-    }
-
-    private static CredentialSource credentialSource(SnapshotSettings.S3 s3) throws IOException {
-        return switch (s3.login()) {
+    private static S3Bucket createBucket(SnapshotSettings.S3 s3) {
+        var environment = new AwsEnvironment(System.getenv());
+        S3Bucket.IoSupplier<Network> network =
+                () -> Network.of(System.getenv(), s3.caFile().or(environment::caBundle));
+        var credentials = new S3Credentials(() -> switch (s3.login()) {
             case SnapshotSettings.AccessKey(var id, var secret, var token) ->
-                new CredentialSource.Stored(
+                AwsCredentialSource.ofKey(
                         "`access-key-id` and `secret-key-file`",
-                        () -> new S3AccessKey(
-                                id,
-                                secret.readAs(SnapshotWiring::requireNotEmpty),
-                                token.isPresent() ? token.get().readAs(SnapshotWiring::requireNotEmpty) : "",
-                                Optional.empty()));
-            case SnapshotSettings.AwsProvider(var by) ->
-                new AwsEnvironment(System.getenv()).credentialSource(by, s3.region());
-        };
+                        id,
+                        () -> secret.readAs(SnapshotWiring::requireNotEmpty),
+                        () -> token.isPresent() ? token.get().readAs(SnapshotWiring::requireNotEmpty) : "");
+            case SnapshotSettings.AwsProvider(var by) -> AwsCredentialSource.of(by, environment, s3.region(), network);
+        });
+        return new S3Bucket(s3.server(), s3.bucket(), s3.isPathStyle(), s3.prefix(), s3.region(), credentials, network);
     }
 
     private static String requireNotEmpty(String secret) {

@@ -11,6 +11,7 @@ import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.wiring.SnapshotWiring;
 import dev.quorate.store.SqliteAuditRecord;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -69,6 +70,7 @@ final class ServerProcessTest {
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         LongDeadlines.jvmOption(),
                         "-XX:TieredStopAtLevel=1",
+                        "-Xlog:class+load:file=" + config.resolveSibling("classes.log") + "::filecount=0",
                         "--enable-native-access=ALL-UNNAMED",
                         "-Dlogback.configurationFile=" + Main.class.getResource("/logback.xml"),
                         "-cp",
@@ -106,6 +108,10 @@ final class ServerProcessTest {
         }
         assertThat(ServerProcess.STOP_DEADLINE).as("the last of those limits").isLessThan(Duration.ofSeconds(20));
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
+        assertThat(Files.readAllLines(temporary.resolve("classes.log")))
+                .as("a bot without S3 loads nothing of AWS's SDK")
+                .anyMatch(line -> line.contains(SnapshotWiring.class.getName()))
+                .noneMatch(line -> line.contains("software.amazon"));
     }
 
     @Tag("long")

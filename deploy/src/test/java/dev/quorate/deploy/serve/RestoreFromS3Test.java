@@ -11,10 +11,9 @@ import dev.quorate.core.keyvalue.ChangeKind;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.connection.EtcdAccess;
-import dev.quorate.snapshot.CredentialSource;
+import dev.quorate.snapshot.AwsCredentialSource;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.FileStorage;
-import dev.quorate.snapshot.S3AccessKey;
 import dev.quorate.snapshot.S3Bucket;
 import dev.quorate.snapshot.S3Credentials;
 import dev.quorate.snapshot.S3FileStorage;
@@ -103,12 +102,11 @@ final class RestoreFromS3Test {
     }
 
     private FileStorage openFolder(String folder, boolean isPathStyle) {
-        var key = new S3AccessKey(S3Server.KEY_ID, S3Server.SECRET, "", Optional.empty());
-        var credentials = new S3Credentials(() -> new CredentialSource.Stored("the test", () -> key));
+        var credentials = new S3Credentials(
+                () -> AwsCredentialSource.ofKey("the test", S3Server.KEY_ID, () -> S3Server.SECRET, () -> ""));
         var server = isPathStyle ? s3.url() : s3.urlOf("backups");
         return new S3FileStorage(
-                new S3Bucket(server, "backups", isPathStyle, "etcd/", "us-east-1", credentials, s3::network, bot.clock),
-                folder);
+                new S3Bucket(server, "backups", isPathStyle, "etcd/", "us-east-1", credentials, s3::network), folder);
     }
 
     private long writeAndCopy(String prefix) throws IOException {
