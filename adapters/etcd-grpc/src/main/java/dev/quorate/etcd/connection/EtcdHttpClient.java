@@ -22,8 +22,8 @@ import okhttp3.Credentials;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 
-/// HTTP to the members of one cluster, directly or through its tunnel. It uses no proxy and follows no redirect, so
-/// each request goes to the member that was named. Thread-safe.
+/// HTTP to the members of one cluster, directly or through its tunnel. It uses no proxy and follows no redirect,
+/// so each request goes to the member that was named. Thread-safe.
 public final class EtcdHttpClient {
     private final TlsContextCache contextCache;
     private final Optional<SshTunnelPort> tunnel;
@@ -45,7 +45,8 @@ public final class EtcdHttpClient {
         return open(endpoint, login, within, pool, pool::evictAll);
     }
 
-    /// Returns a connection for requests that change nothing. Through a costly tunnel it may be that of earlier reads.
+    /// Returns a connection for requests that change nothing. Through a costly tunnel it may be that of earlier
+    /// reads.
     public EtcdHttpConnection openForReads(Url endpoint, Optional<EtcdAccess.Login> login, Duration within) {
         return sharesConnections()
                 ? open(endpoint, login, within, sharedPools.computeIfAbsent(endpoint, _ -> newPool()), () -> {})

@@ -10,7 +10,8 @@ import okhttp3.Request;
 import okhttp3.Response;
 
 /// HTTP to one member, for one observation or call with one deadline. A request that is late throws an
-/// `InterruptedIOException`. A read is sent again if a reused connection turns out to be broken, and a change never.
+/// `InterruptedIOException`. A read is sent again if a reused connection turns out to be broken, and a change
+/// never.
 public final class EtcdHttpConnection implements AutoCloseable {
     private static final int MAX_BODY_BYTES = 1 << 20;
     /// With `--metrics=extensive` a member's metrics come near a megabyte.
@@ -60,7 +61,8 @@ public final class EtcdHttpConnection implements AutoCloseable {
         return read(send(HttpClients.sendOnce(client.newBuilder()), request, deadline), MAX_BODY_BYTES);
     }
 
-    /// Returns a response whose body is still arriving. The caller must close it, and the deadline covers the body.
+    /// Returns a response whose body is still arriving. The caller must close it, and the deadline covers the
+    /// body.
     public Response stream(String path) throws IOException {
         return send(client.newBuilder(), newRequest(path), deadline);
     }

@@ -15,9 +15,9 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// OkHttp's socket to one member, directly or through the tunnel. It does the TLS itself, so that HTTP accepts the
-/// same certificates and ciphers as gRPC. OkHttp would apply rules of its own, and check the name of the URL, where a
-/// tunnel needs that of its far end.
+/// OkHttp's socket to one member, directly or through the tunnel. It does the TLS itself, so that HTTP accepts
+/// the same certificates and ciphers as gRPC. OkHttp would apply rules of its own, and check the name of the URL,
+/// where a tunnel needs that of its far end.
 final class MemberSocket extends VirtualSocket {
     private final Url endpoint;
     private final Optional<SshTunnelPort> tunnel;

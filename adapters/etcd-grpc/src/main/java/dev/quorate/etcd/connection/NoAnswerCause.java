@@ -40,8 +40,8 @@ public record NoAnswerCause(Silence kind, String clause) {
                 .orElseGet(() -> new NoAnswerCause(Silence.OTHER, explainOther(failure)));
     }
 
-    /// Classifies a failure of a request over HTTP. A timeout closes the socket, which can break a handshake, so it
-    /// comes before the failures of TLS.
+    /// Classifies a failure of a request over HTTP. A timeout closes the socket, which can break a handshake, so
+    /// it comes before the failures of TLS.
     public static NoAnswerCause ofHttpFailure(Throwable thrown, Duration within) {
         if (thrown instanceof TlsContextCache.UnusableFilesException unusable) {
             return ofOwnCredentials(unusable);

@@ -12,8 +12,9 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/// A socket that connects through a SOCKS5 proxy, which also resolves the name. Java's own SOCKS, which OkHttp uses,
-/// takes its login only from a setting of the whole process, and offers the name of the local user if that has none.
+/// A socket that connects through a SOCKS5 proxy, which also resolves the name. Java's own SOCKS, which OkHttp
+/// uses, takes its login only from a setting of the whole process, and offers the name of the local user if that
+/// has none.
 final class SocksSocket extends Socket {
     private static final int VERSION = 5;
     private static final int LOGIN_VERSION = 1;

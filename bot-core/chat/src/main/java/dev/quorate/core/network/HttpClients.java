@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import okhttp3.Authenticator;
 import okhttp3.Call;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
@@ -56,21 +57,26 @@ public final class HttpClients {
                 .sslSocketFactory(network.sslContext().getSocketFactory(), network.trustManager());
     }
 
-    /// Gives an HTTP proxy the login for a URL, once and unasked: in the request for a tunnel, or without TLS in each
-    /// request. A refusal is the answer.
+    /// Gives an HTTP proxy the login for a URL, once and unasked: in the request for a tunnel, or without TLS in
+    /// each request. A refusal is the answer.
     public static OkHttpClient.Builder logInToProxy(
             OkHttpClient.Builder client, Function<URI, Optional<String>> logins) {
-        Function<Request, Optional<Request>> withLogin = request -> logins.apply(
-                        request.url().uri())
+        Authenticator inTunnelRequest = (_, demand) -> {
+            var request = demand.request();
+            var isFirstTry = request.method().equals("CONNECT") && request.header(PROXY_LOGIN) == null;
+            return isFirstTry ? addLogin(request, logins).orElse(null) : null;
+        };
+        Interceptor inPlainRequest = chain -> {
+            var request = chain.request();
+            return chain.proceed(
+                    isReadByProxy(chain) ? addLogin(request, logins).orElse(request) : request);
+        };
+        return client.proxyAuthenticator(inTunnelRequest).addNetworkInterceptor(inPlainRequest);
+    }
+
+    private static Optional<Request> addLogin(Request request, Function<URI, Optional<String>> logins) {
+        return logins.apply(request.url().uri())
                 .map(login -> request.newBuilder().header(PROXY_LOGIN, login).build());
-        return client.proxyAuthenticator((_, demand) -> Optional.of(demand.request())
-                        .filter(request -> request.method().equals("CONNECT") && request.header(PROXY_LOGIN) == null)
-                        .flatMap(withLogin)
-                        .orElse(null))
-                .addNetworkInterceptor(chain -> chain.proceed(
-                        isReadByProxy(chain)
-                                ? withLogin.apply(chain.request()).orElse(chain.request())
-                                : chain.request()));
     }
 
     private static boolean isReadByProxy(Interceptor.Chain chain) {
@@ -80,8 +86,8 @@ public final class HttpClients {
                 && connection.route().proxy().type() == Proxy.Type.HTTP;
     }
 
-    /// Has the client follow no redirect, and repeat no request that has a body. A call that fails before it has a
-    /// connection throws [NotSentException], and any other failure leaves open whether the server has acted.
+    /// Has the client follow no redirect, and repeat no request that has a body. A call that fails before it has
+    /// a connection throws [NotSentException], and any other failure leaves open whether the server has acted.
     public static OkHttpClient.Builder sendOnce(OkHttpClient.Builder client) {
         Set<Call> connected = ConcurrentHashMap.newKeySet();
         return client.retryOnConnectionFailure(false)

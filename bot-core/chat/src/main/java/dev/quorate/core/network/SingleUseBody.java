@@ -8,8 +8,9 @@ import okhttp3.Response;
 import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
-/// The body of a request that must be sent at most once. OkHttp repeats any other request by itself, after a broken
-/// connection and after some answers. After a 503 with `Retry-After: 0`, it does so even if its retries are off.
+/// The body of a request that must be sent at most once. OkHttp repeats any other request by itself, after a
+/// broken connection and after some answers. After a 503 with `Retry-After: 0`, it does so even if its retries
+/// are off.
 public final class SingleUseBody extends RequestBody {
     private final RequestBody content;
 

@@ -14,7 +14,8 @@ import javax.net.ssl.SSLSocket;
 public final class Sockets {
     private Sockets() {}
 
-    /// Connects without a proxy, whatever the runtime is configured with. Java closes a socket that fails to connect.
+    /// Connects without a proxy, whatever the runtime is configured with. Java closes a socket that fails to
+    /// connect.
     public static Socket connectDirectly(InetSocketAddress address, int timeoutMillis) throws IOException {
         var socket = new Socket(Proxy.NO_PROXY);
         socket.setTcpNoDelay(true);

@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.Slice;
@@ -24,7 +25,7 @@ final class JournalOverflow implements AutoCloseable {
     private final HostOutputSpool.OutputFile file;
     private final Deque<String> lastLines = new ArrayDeque<>();
     private final List<String> gapMarkers = new ArrayList<>();
-    private long nextBatchNanos = System.nanoTime();
+    private Deadline nextBatch = Deadline.afterExactly(Duration.ZERO);
 
     JournalOverflow(HostOutputSpool.OutputFile file) {
         this.file = file;
@@ -47,7 +48,7 @@ final class JournalOverflow implements AutoCloseable {
 
     /// Checks whether it is time to report the next batch.
     boolean isDue() {
-        return !lastLines.isEmpty() && System.nanoTime() - nextBatchNanos >= 0;
+        return !lastLines.isEmpty() && nextBatch.isOver();
     }
 
     boolean isEmpty() {
@@ -60,7 +61,7 @@ final class JournalOverflow implements AutoCloseable {
         var received = new Batch(shown.toList(), file.takeSlice());
         gapMarkers.clear();
         lastLines.clear();
-        nextBatchNanos = System.nanoTime() + BATCH_INTERVAL.toNanos();
+        nextBatch = Deadline.afterExactly(BATCH_INTERVAL);
         return received;
     }
 

@@ -3,11 +3,13 @@ package dev.quorate.chat.console.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.chat.console.BoundedLineReader;
 import dev.quorate.chat.console.ConsoleProtocol;
+import dev.quorate.core.port.Deadline;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,7 +43,9 @@ final class BotConnection implements AutoCloseable {
     private final Thread listener;
     private volatile SocketChannel channel;
     private long lastLineNumber;
-    private long reconnectDeadline;
+
+    /// Empty while the bot has welcomed this connection.
+    private Optional<Deadline> reconnectDeadline;
 
     private BotConnection(ClientOptions options, Consumer<Event> events, SocketChannel channel) {
         this.options = options;
@@ -49,7 +53,7 @@ final class BotConnection implements AutoCloseable {
         this.channel = channel;
         // A virtual thread would read through Java's poller, which delays the program's exit by 300 ms.
         this.listener = Thread.ofPlatform().daemon().name("console-feed").unstarted(this::listen);
-        this.reconnectDeadline = System.nanoTime() + options.reconnectTimeout().toNanos();
+        this.reconnectDeadline = Optional.of(Deadline.afterExactly(options.reconnectTimeout()));
     }
 
     static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachableException {
@@ -148,7 +152,7 @@ final class BotConnection implements AutoCloseable {
     private void dispatch(JsonNode json) {
         if (json.has("welcome")) {
             var welcome = json.path("welcome");
-            reconnectDeadline = Long.MAX_VALUE;
+            reconnectDeadline = Optional.empty();
             var room = welcome.path("room").asText();
             var who = welcome.path("who").asText();
             events.accept(new Welcome(room, who, welcome.path("boot").asLong()));
@@ -169,11 +173,11 @@ final class BotConnection implements AutoCloseable {
         if (closeSignal.getCount() == 0) {
             return false;
         }
-        if (reconnectDeadline == Long.MAX_VALUE) {
-            reconnectDeadline = System.nanoTime() + options.reconnectTimeout().toNanos();
+        if (reconnectDeadline.isEmpty()) {
+            reconnectDeadline = Optional.of(Deadline.afterExactly(options.reconnectTimeout()));
             events.accept(new Disconnected());
         }
-        while (System.nanoTime() - reconnectDeadline < 0) {
+        while (!reconnectDeadline.orElseThrow().isOver()) {
             if (closeSignal.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return false;
             }

@@ -1,8 +1,9 @@
 package dev.quorate.chat.console.client;
 
-import dev.quorate.core.port.NetworkDeadline;
+import dev.quorate.core.port.Deadline;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends one command, prints the lines that result from it, and returns the exit code when it is finished.
 final class ScriptSession {
+    private static final Duration NO_TIMEOUT = ChronoUnit.CENTURIES.getDuration();
     private static final Duration CLOSING_LINE_WAIT = Duration.ofSeconds(2);
     private static final Duration STATUS_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_QUEUED_EVENTS = 20_000;
@@ -22,7 +24,7 @@ final class ScriptSession {
     private @Nullable CommandTracker tracker;
     private boolean isCommandSent;
     private long botBootMicros;
-    private long deadlineNanos;
+    private Deadline deadline;
     private int timeoutExitCode = ChatExitCode.TIMED_OUT;
 
     ScriptSession(ClientOptions options, String command, PrintStream out, PrintStream err) {
@@ -30,18 +32,17 @@ final class ScriptSession {
         this.command = command;
         this.err = err;
         this.printer = new ScriptPrinter(options, out);
-        this.deadlineNanos =
-                System.nanoTime() + options.timeout().map(Duration::toNanos).orElse(Long.MAX_VALUE / 2);
+        this.deadline = Deadline.afterExactly(options.timeout().orElse(NO_TIMEOUT));
     }
 
     int run() throws BotUnreachableException, InterruptedException {
         try (var connection = BotConnection.open(options, this::enqueue)) {
             while (true) {
-                var nanosLeft = deadlineNanos - System.nanoTime();
-                if (nanosLeft <= 0) {
+                if (deadline.isOver()) {
                     return onTimeout();
                 }
-                var event = events.poll(Math.min(nanosLeft, STATUS_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
+                var event = events.poll(
+                        Math.min(deadline.remainingMillis(), STATUS_INTERVAL.toMillis()), TimeUnit.MILLISECONDS);
                 var exitCode = event == null ? null : onEvent(event, connection);
                 printer.updateStatusLine();
                 if (exitCode != null) {
@@ -105,10 +106,7 @@ final class ScriptSession {
             case CommandTracker.Unfinished _ -> null;
             case CommandTracker.Finished(var code) -> code;
             case CommandTracker.AlmostFinished(var code) -> {
-                deadlineNanos = Math.min(
-                        deadlineNanos,
-                        System.nanoTime()
-                                + NetworkDeadline.of(CLOSING_LINE_WAIT).toNanos());
+                deadline = deadline.orSooner(CLOSING_LINE_WAIT);
                 timeoutExitCode = code;
                 yield null;
             }

@@ -6,7 +6,8 @@ import okhttp3.RequestBody;
 import okio.BufferedSink;
 import okio.Okio;
 
-/// Streams `length` bytes of a file from `begin` on, because large files for several rooms would not fit into memory.
+/// Streams `length` bytes of a file from `begin` on, because large files for several rooms would not fit into
+/// memory.
 public final class UploadBody extends RequestBody {
     private final MediaType type;
     private final FileBody file;
