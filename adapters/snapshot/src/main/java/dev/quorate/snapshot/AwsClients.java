@@ -26,8 +26,8 @@ final class AwsClients {
 
     private AwsClients() {}
 
-    /// The client takes no setting from `~/.aws` or from a metadata service. Repeating any of its requests is safe: at
-    /// worst it leaves an empty upload, which the next one removes.
+    /// The client takes no setting from `~/.aws` or from a metadata service. Repeating any of its requests is
+    /// safe: at worst it leaves an empty upload, which the next one removes.
     static <B extends AwsClientBuilder<B, ?>> B configure(B client, String region) {
         // A client parses these files even if it is given others, and fails at a byte order mark.
         System.setProperty(ProfileFileSystemSetting.AWS_CONFIG_FILE.property(), "/dev/null");

@@ -53,8 +53,8 @@ public record AwsCredentialSource(String name, IoSupplier<AwsCredentialsProvider
         };
     }
 
-    /// Unlike the SDK's default chain, this never falls back to a metadata service: a bot whose keys were forgotten
-    /// must not act with the rights of its machine.
+    /// Unlike the SDK's default chain, this never falls back to a metadata service: a bot whose keys were
+    /// forgotten must not act with the rights of its machine.
     private static AwsCredentialSource findFirst(AwsEnvironment environment, String region, IoSupplier<Network> network)
             throws IOException {
         if (environment.hasVariable("AWS_ACCESS_KEY_ID") || environment.hasVariable("AWS_SECRET_ACCESS_KEY")) {

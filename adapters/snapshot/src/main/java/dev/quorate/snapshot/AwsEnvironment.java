@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Reads AWS's standard environment variables. It uses no class of AWS's SDK, because a bot without S3 asks it too.
+/// Reads AWS's standard environment variables. It uses no class of AWS's SDK, because a bot without S3 asks it
+/// too.
 public final class AwsEnvironment {
     /// Plain HTTP to these does not leave the machine: loopback, and the metadata service of EC2.
     private static final Set<String> LOCAL_HOSTS =

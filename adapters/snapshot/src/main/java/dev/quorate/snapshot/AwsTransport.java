@@ -1,7 +1,5 @@
 package dev.quorate.snapshot;
 
-import static software.amazon.awssdk.utils.FunctionalUtils.invokeSafely;
-
 import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.NetworkDeadline;
@@ -13,11 +11,16 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import okhttp3.Call;
+import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
-import okio.Buffer;
+import okhttp3.Response;
+import okhttp3.ResponseBody;
+import okio.BufferedSink;
+import okio.Okio;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -37,6 +40,7 @@ final class AwsTransport implements SdkHttpClient {
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(10);
 
     private static final int MAX_ANSWER_BYTES = 8 << 20;
+    private static final int PARTIAL_CONTENT = 206;
 
     private final OkHttpClient http;
 
@@ -57,7 +61,7 @@ final class AwsTransport implements SdkHttpClient {
         var isPost = head.method() == SdkHttpMethod.POST;
         var request = new Request.Builder()
                 .url(head.getUri().toString())
-                .method(head.method().name(), isPost || head.method() == SdkHttpMethod.PUT ? readBody(signed) : null);
+                .method(head.method().name(), isPost || head.method() == SdkHttpMethod.PUT ? new Body(signed) : null);
         head.forEachHeader((name, values) -> values.forEach(value -> request.addHeader(name, value)));
         var joinsParts = isPost && head.rawQueryParameters().containsKey("uploadId");
         var client =
@@ -67,13 +71,6 @@ final class AwsTransport implements SdkHttpClient {
                 head.protocol() + "://" + head.getUri().getRawAuthority());
     }
 
-    /// It has no type, because the SDK has set and signed that header.
-    private static RequestBody readBody(HttpExecuteRequest signed) {
-        var body = new Buffer();
-        signed.contentStreamProvider().ifPresent(content -> invokeSafely(() -> body.readFrom(content.newStream())));
-        return RequestBody.create(body.snapshot(), null);
-    }
-
     @Override
     public void close() {
         HttpClients.close(http);
@@ -81,15 +78,11 @@ final class AwsTransport implements SdkHttpClient {
 
     private record Exchange(Call request, String server) implements ExecutableHttpRequest {
 
-        /// Reads the whole answer, so that the SDK also repeats a request whose answer breaks off.
         @Override
         public HttpExecuteResponse call() throws IOException {
-            try (var response = request.execute()) {
-                var body = response.peekBody(MAX_ANSWER_BYTES + 1L);
-                if (body.contentLength() > MAX_ANSWER_BYTES) {
-                    throw new UncheckedIOException(
-                            new IOException(server + " answers with more than " + Amounts.bytes(MAX_ANSWER_BYTES)));
-                }
+            try {
+                var response = request.execute();
+                var body = response.code() == PARTIAL_CONTENT ? response.body() : readWhole(response);
                 return HttpExecuteResponse.builder()
                         .response(SdkHttpResponse.builder()
                                 .statusCode(response.code())
@@ -107,9 +100,50 @@ final class AwsTransport implements SdkHttpClient {
             }
         }
 
+        /// The SDK would read any amount, and take an answer that breaks off for a malformed one.
+        private ResponseBody readWhole(Response response) throws IOException {
+            try (response) {
+                var body = response.peekBody(MAX_ANSWER_BYTES + 1L);
+                if (body.contentLength() > MAX_ANSWER_BYTES) {
+                    throw new UncheckedIOException(
+                            new IOException(server + " answers with more than " + Amounts.bytes(MAX_ANSWER_BYTES)));
+                }
+                return body;
+            }
+        }
+
         @Override
         public void abort() {
             request.cancel();
+        }
+    }
+
+    /// Streams what the SDK has signed, because a copy of each part would let the heap grow.
+    private static final class Body extends RequestBody {
+        private final HttpExecuteRequest signed;
+
+        Body(HttpExecuteRequest signed) {
+            this.signed = signed;
+        }
+
+        /// The SDK has set that header.
+        @Override
+        public @Nullable MediaType contentType() {
+            return null;
+        }
+
+        @Override
+        public long contentLength() {
+            var header = signed.httpRequest().firstMatchingHeader("Content-Length");
+            return header.map(Long::parseLong).orElse(0L);
+        }
+
+        @Override
+        public void writeTo(BufferedSink sink) throws IOException {
+            var content = signed.contentStreamProvider();
+            if (content.isPresent()) {
+                sink.writeAll(Okio.source(content.get().newStream()));
+            }
         }
     }
 }

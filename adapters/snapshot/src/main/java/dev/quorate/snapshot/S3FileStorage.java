@@ -1,27 +1,34 @@
 package dev.quorate.snapshot;
 
-import com.google.common.io.CountingInputStream;
 import dev.quorate.core.port.Cancellation;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import okio.Buffer;
-import okio.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.utils.Md5Utils;
 
-/// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with them.
+/// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with
+/// them.
 public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStorage {
     /// S3 takes 10,000 parts of at least 5 MiB, so a snapshot may have 78 GiB.
     static final int PART_BYTES = 8 << 20;
 
     private static final int RANGE_BYTES = 4 << 20;
+
+    /// A file up to this size needs no buffer for a whole part.
+    private static final int INITIAL_BUFFER_BYTES = 64 << 10;
 
     /// Enough for 50,000 snapshots, or a month of a change log.
     private static final int MAX_LIST_PAGES = 100;
@@ -69,7 +76,9 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
 
         @Override
         public InputStream read(String name) throws IOException {
-            return new RangeInputStream(caller, bucket, prefix + name);
+            var ranges = new RangeInputStream(caller, bucket, prefix + name);
+            var _ = ranges.currentRange();
+            return ranges;
         }
 
         @Override
@@ -95,44 +104,67 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         private final S3Caller caller;
         private final String bucket;
         private final String key;
-        private long rangeStart;
-        private CountingInputStream range;
+        private byte[] buffer = new byte[0];
+        private ByteArrayInputStream range = new ByteArrayInputStream(buffer);
+        private long fetchedBytes;
+        private boolean isLastRange;
 
-        RangeInputStream(S3Caller caller, String bucket, String key) throws IOException {
+        RangeInputStream(S3Caller caller, String bucket, String key) {
             this.caller = caller;
             this.bucket = bucket;
             this.key = key;
-            range = fetchRange();
         }
 
-        private CountingInputStream fetchRange() throws IOException {
-            var bytes = "bytes=" + rangeStart + "-" + (rangeStart + RANGE_BYTES - 1);
+        @Override
+        public int read() throws IOException {
+            return currentRange().read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return length == 0 ? 0 : currentRange().read(bytes, offset, length);
+        }
+
+        private ByteArrayInputStream currentRange() throws IOException {
+            if (range.available() == 0 && !isLastRange) {
+                var count = fetchRange();
+                if (count > RANGE_BYTES) {
+                    throw new IOException("it sends the whole file when I ask for a range of it");
+                }
+                fetchedBytes += count;
+                isLastRange = count < RANGE_BYTES;
+                range = new ByteArrayInputStream(buffer, 0, count);
+            }
+            return range;
+        }
+
+        private int fetchRange() throws IOException {
+            var bytes = "bytes=" + fetchedBytes + "-" + (fetchedBytes + RANGE_BYTES - 1);
             try {
-                return new CountingInputStream(caller.call(
-                        s3 -> s3.getObject(from -> from.bucket(bucket).key(key).range(bytes))));
+                return caller.call(
+                        s3 -> s3.getObject(from -> from.bucket(bucket).key(key).range(bytes), this::fill));
             } catch (S3Caller.Refused e) {
                 if (e.status == RANGE_NOT_SATISFIABLE) {
-                    return new CountingInputStream(nullInputStream());
+                    return 0;
                 }
                 throw e.isNotFound() ? new NoSuchFileException(key) : e;
             }
         }
 
-        @Override
-        public int read() throws IOException {
-            var one = readNBytes(1);
-            return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            var count = range.read(bytes, offset, length);
-            if (count >= 0 || range.getCount() != RANGE_BYTES) {
-                return count;
+        /// Uses one buffer for all ranges, because Java grows its heap before it collects large arrays. One byte more
+        /// than a range shows a server that ignores ranges.
+        private int fill(GetObjectResponse head, InputStream body) {
+            var announced = Objects.requireNonNullElse(head.contentLength(), (long) RANGE_BYTES);
+            var size = Math.clamp(announced, 0, RANGE_BYTES) + 1;
+            if (buffer.length < size) {
+                buffer = new byte[size];
             }
-            rangeStart += RANGE_BYTES;
-            range = fetchRange();
-            return range.read(bytes, offset, length);
+            try {
+                return body.readNBytes(buffer, 0, size);
+            } catch (IOException e) {
+                var failure = new IOException("the download broke off (" + e.getMessage() + ")", e);
+                throw RetryableException.create(failure.getMessage(), failure);
+            }
         }
     }
 
@@ -144,7 +176,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         private final String bucket;
         private final String key;
         private final List<CompletedPart> sentParts = new ArrayList<>();
-        private final Buffer unsent = new Buffer();
+        private byte[] part = new byte[INITIAL_BUFFER_BYTES];
+        private int bufferedBytes;
         private Optional<String> upload = Optional.empty();
 
         S3Upload(S3Caller caller, String bucket, String key) {
@@ -155,14 +188,20 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
 
         @Override
         public void add(byte[] bytes, int offset, int length) throws IOException {
-            unsent.write(bytes, offset, length);
-            while (unsent.size() > PART_BYTES) {
-                sendPart(unsent.readByteString(PART_BYTES));
+            for (var done = 0; done < length; ) {
+                if (bufferedBytes == PART_BYTES) {
+                    sendPart();
+                } else if (bufferedBytes == part.length) {
+                    part = Arrays.copyOf(part, PART_BYTES);
+                }
+                var taken = Math.min(length - done, part.length - bufferedBytes);
+                System.arraycopy(bytes, offset + done, part, bufferedBytes, taken);
+                bufferedBytes += taken;
+                done += taken;
             }
         }
 
-        /// A bucket with Object Lock takes no data without a checksum, and MD5 is the one that every provider knows.
-        private void sendPart(ByteString part) throws IOException {
+        private void sendPart() throws IOException {
             if (upload.isEmpty()) {
                 abortStaleUploads();
                 var created = caller.call(
@@ -171,22 +210,29 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
             }
             var id = upload.orElseThrow();
             var number = sentParts.size() + 1;
+            var md5 = bufferedMd5();
             var sent = caller.call(s3 -> s3.uploadPart(
                     to -> to.bucket(bucket)
                             .key(key)
                             .uploadId(id)
                             .partNumber(number)
-                            .contentMD5(part.md5().base64()),
-                    toBody(part)));
+                            .contentMD5(md5),
+                    bufferedBody()));
             sentParts.add(CompletedPart.builder()
                     .partNumber(number)
                     .eTag(caller.require(sent.eTag()))
                     .build());
+            bufferedBytes = 0;
         }
 
-        private static RequestBody toBody(ByteString bytes) {
+        /// A bucket with Object Lock takes no data without a checksum, and every provider knows this one.
+        private String bufferedMd5() throws IOException {
+            return Md5Utils.md5AsBase64(new ByteArrayInputStream(part, 0, bufferedBytes));
+        }
+
+        private RequestBody bufferedBody() {
             return RequestBody.fromContentProvider(
-                    () -> new Buffer().write(bytes).inputStream(), bytes.size(), "application/octet-stream");
+                    () -> new ByteArrayInputStream(part, 0, bufferedBytes), bufferedBytes, "application/octet-stream");
         }
 
         /// Parts that a killed bot has left are invisible, and paid for. Not every key may list them.
@@ -216,12 +262,11 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         @Override
         public void commit() throws IOException {
             if (upload.isEmpty()) {
-                var whole = unsent.readByteString();
-                caller.call(s3 -> s3.putObject(
-                        to -> to.bucket(bucket).key(key).contentMD5(whole.md5().base64()), toBody(whole)));
+                var md5 = bufferedMd5();
+                caller.call(s3 -> s3.putObject(to -> to.bucket(bucket).key(key).contentMD5(md5), bufferedBody()));
                 return;
             }
-            sendPart(unsent.readByteString());
+            sendPart();
             var id = upload.orElseThrow();
             var joined = caller.call(s3 -> s3.completeMultipartUpload(
                     to -> to.bucket(bucket).key(key).uploadId(id).multipartUpload(all -> all.parts(sentParts))));

@@ -319,6 +319,22 @@ final class AwsBucketTest {
     }
 
     @Test
+    void a_range_that_breaks_off_is_fetched_again() throws IOException {
+        aws.next.addAll(List.of(FakeAws.BROKEN_RANGE, new Reply(206, "whole")));
+        try (var session = shelf("session").openSession(Cancellation.NEVER)) {
+            assertThat(session.read("one")).hasContent("whole");
+        }
+    }
+
+    @Test
+    void a_server_that_ignores_ranges_does_not_pass_for_a_damaged_copy() throws IOException {
+        aws.next.add(new Reply(200, " ".repeat(5 << 20)));
+        try (var session = shelf("session").openSession(Cancellation.NEVER)) {
+            assertThatThrownBy(() -> session.read("one")).hasMessageContaining("sends the whole file");
+        }
+    }
+
+    @Test
     void an_endless_answer_is_not_kept() {
         aws.next.add(new Reply(200, " ".repeat(9 << 20)));
         assertThatThrownBy(() -> list(shelf("session"))).hasMessageContaining("answers with more than 8");

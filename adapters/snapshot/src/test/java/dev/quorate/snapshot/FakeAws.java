@@ -28,6 +28,9 @@ final class FakeAws implements AutoCloseable {
     /// Sends half of its body, and then nothing.
     static final Reply STALL = new Reply(200, "<ListBucket");
 
+    /// Announces more than it sends, and hangs up.
+    static final Reply BROKEN_RANGE = new Reply(206, "who");
+
     /// Those of the newer checksums and of the chunked encoding, which other providers refuse.
     private static final Pattern AWS_ONLY_HEADER =
             Pattern.compile("(?i)checksum|trailer|x-amz-te|decoded-content-length|(content|transfer)-encoding|expect");
@@ -101,7 +104,7 @@ final class FakeAws implements AutoCloseable {
             refusals.add(reply);
         }
         call.getResponseHeaders().add("ETag", "\"tag\"");
-        call.sendResponseHeaders(reply.status(), 0);
+        call.sendResponseHeaders(reply.status(), reply.equals(BROKEN_RANGE) ? 5 : 0);
         call.getResponseBody().write(reply.body().getBytes(StandardCharsets.UTF_8));
         call.getResponseBody().flush();
         if (!reply.equals(STALL)) {
