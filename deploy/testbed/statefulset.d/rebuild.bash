@@ -5,11 +5,11 @@
 story_lost_quorum() {
   lab break etcd-1 wipe >/dev/null
   lab break etcd-2 wipe >/dev/null
-  await advises_rebuild majority-lost ETCD_FORCE_NEW_CLUSTER
-  paste_lines "$(commands_for majority-lost | sed '/cp -a /,$d'; echo ')')"
+  await advises_rebuild majority-lost 'recover cluster from'
+  paste_lines "$(commands_for majority-lost | cut_before 'cp -a ')"
   diagnose
   ! grep -F 'Delete the pod' <<<"$answer" || wrong 'the diagnosis would release a held pod.'
-  await advises_rebuild majority-lost ETCD_FORCE_NEW_CLUSTER
+  await advises_rebuild majority-lost 'recover cluster from'
   paste_lines "$(commands_for majority-lost)"
 }
 
@@ -26,7 +26,7 @@ story_restore() {
   write_keys 20
   diagnose
   for pod in etcd-0 etcd-1 etcd-2; do lab break "$pod" wipe >/dev/null; done
-  await advises_rebuild revision-went-back q_file=
+  await advises_rebuild revision-went-back 'restore cluster from'
   paste_lines "$(commands_for revision-went-back)"
   expect_loss_after "$saved" 'the snapshot is older'
   write_keys 20

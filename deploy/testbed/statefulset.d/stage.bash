@@ -13,16 +13,27 @@ finds() { diagnose && [[ $codes == "$1" ]]; } # CODES
 
 is_healthy() { [[ $(answer_to health) == "lab is healthy: $replicas of $replicas"* ]]; }
 
-# Prints the commands for a finding of the last diagnosis. Of a question, it takes the answer no.
+# Prints the commands for a finding of the last diagnosis. Of a question, it takes the answer no. If the advice is a
+# request, it prints the script in the answer to that.
 commands_for() { # CODE
-  jq -rs --arg code "$1" 'first(.[].findings[]? | select(.code == $code)).cures[0] | (.no[0] // .).lines[]' "$work/diagnosis.json"
+  local cure
+  cure=$(jq -s --arg code "$1" 'first(.[].findings[]? | select(.code == $code)).cures[0] | .no[0] // .' "$work/diagnosis.json")
+  if [[ $(jq -r .kind <<<"$cure") == by-hand ]]; then
+    jq -r '.lines[]' <<<"$cure"
+  else
+    say_as alice "$(jq -r '.lines[0]' <<<"$cure") because it was advised" >&2
+    sed -n '/^ *bash .dev.fd/,/^END_OF_PLAN/p' <<<"$answer"
+  fi
 }
+
+# Passes a plan's script on up to the line that matches, as if it had been interrupted there.
+cut_before() { sed "/$1/,\${/^END_OF_PLAN/!d}"; } # PATTERN
 
 # The person on call runs them, with the administrator's rights.
 paste_lines() { # COMMANDS
   [[ -n $1 ]] || wrong "the diagnosis has no commands: $answer"
   note "pasted:"$'\n'"$1"
-  env --chdir="$work" bash -c "$1" <<<"$password" >>"$work/said" 2>&1 || wrong "the printed commands have failed: $(tail -n 5 "$work/said")"
+  env --chdir="$work" HOME="$work" bash -c "$1" <<<"$password" >>"$work/said" 2>&1 || wrong "the printed commands have failed: $(tail -n 5 "$work/said")"
 }
 
 # No other pod may be touched.

@@ -10,6 +10,7 @@ most_linted_sources=1000
 entry_scripts() {
   find deploy deploy/{packaging,testbed,bench,tools} deploy/testbed/{lab.d,test.d/bin} .ci -maxdepth 1 -type f -perm -u+x
   printf '%s\n' deploy/testbed/{lab.d/flavors/*/flavor,causes/*}.bash deploy/packaging/package.d/{pre,post}*
+  printf '%s\n' bot-core/diagnosis/src/main/resources/dev/quorate/core/shell/*.bash
 }
 
 host_scripts() { printf '%s\n' adapters/host-ssh/src/main/resources/dev/quorate/host/*/*.sh; }

@@ -34,6 +34,10 @@ final class HouseStyleTest {
             "`((replace|add|promote|remove|move|restart|start) member|(recover|restore) cluster from|mount disk on|fix"
                     + " owner on|fix peer url of) \"");
 
+    /// A string that ends after an opening single quote, and a value that is added to it.
+    private static final Pattern VALUE_IN_QUOTES =
+            Pattern.compile("(?:[ =]|[ (]\")'(?!s )[^'\"\\n]*\"\\s*\\+\\s*[\\w(]");
+
     private static final int MAX_BRANCHES = 19;
 
     /// Only a file with enough of these is parsed, because parsing all takes a minute.
@@ -77,6 +81,22 @@ final class HouseStyleTest {
         }
 
         assertThat(spelled).isEmpty();
+    }
+
+    /// A value between quotes that are written by hand could end them, in a command that somebody runs as root.
+    @Test
+    void only_shell_words_puts_a_value_into_single_quotes() throws IOException {
+        var quoting = new ArrayList<String>();
+        for (var module : Tree.modules()) {
+            for (var file : Tree.javaFiles(module.resolve("src/main"))) {
+                if (VALUE_IN_QUOTES.matcher(Files.readString(file)).find()) {
+                    quoting.add(file.getFileName().toString());
+                }
+            }
+        }
+
+        // The last two write SQL and Markdown.
+        assertThat(quoting).containsExactlyInAnyOrder("ShellWords.java", "RunTables.java", "MarkdownText.java");
     }
 
     /// Only a time zone makes an hour occur twice or not at all.

@@ -57,12 +57,7 @@ final class SurveyRulesTest {
             "RecoverCluster");
 
     private static final Set<String> ASK_THE_SURVEY = Set.of(
-            "RebuildAdvice",
-            "RecoverCluster",
-            "MissingSourceQuestion",
-            "ManualProcedure",
-            "UnstartedMemberDetector",
-            "NewerCopyWarnings");
+            "RebuildAdvice", "RecoverCluster", "MissingSourceQuestion", "UnstartedMemberDetector", "NewerCopyWarnings");
 
     /// They name the host that people have named, a side of a split, or a host whose data a plan would give up.
     private static final Set<String> NAME_A_GIVEN_HOST = Set.of(

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -52,15 +53,18 @@ record CompletionCommand(Arguments given, CommandOutput streams) implements Comm
     }
 
     private static String zshCase(CommandSpec command) {
-        return "  '" + command.qualifiedName(" ") + " '*) compadd -- "
+        return "  " + ShellWords.quote(command.qualifiedName(" ") + " ") + "*) compadd -- "
                 + String.join(" ", command.subcommands().keySet()) + " "
                 + String.join(" ", command.optionsMap().keySet()) + " ;;\n";
     }
 
     private static Stream<String> fishLines(CommandSpec command) {
-        var start = "complete -c quorate -n '"
-                + (command.parent() == null ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + command.name())
-                + "' ";
+        var start = "complete -c quorate -n "
+                + ShellWords.quoteAlways(
+                        command.parent() == null
+                                ? "__fish_use_subcommand"
+                                : "__fish_seen_subcommand_from " + command.name())
+                + " ";
         return Stream.concat(
                 command.subcommands().keySet().stream().map(name -> start + "-f -a " + name),
                 command.options().stream()

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.settings.ShellWords;
 import dev.quorate.core.text.TextEscaper;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Usage;
@@ -60,7 +61,7 @@ record StandaloneClusters(String words, ObservationOptions call, Clock clock, Co
         try {
             return run(ConfigurationFile.read(config), work);
         } catch (ConfigException e) {
-            var inChat = "chat -c " + (words.contains(" ") ? "'" + words + "'" : words);
+            var inChat = "chat -c " + ShellWords.quote(words);
             if (ConfigurationFile.belongsToAnotherUser(config)) {
                 return streams.usageError("quorate: Only root and the bot's user can use the keys in "
                         + TextEscaper.escapeLine(config.toString()) + ". Ask the running bot instead:\n  "

@@ -103,7 +103,8 @@ record AccessScripts(
                 config.toAbsolutePath().resolveSibling(".").normalize(), glob)) {
             for (var script : scripts) {
                 var text = Files.readString(script, StandardCharsets.ISO_8859_1);
-                if (text.contains("key='" + bareKey() + "'\nmember_user='" + user.orElse(HOST_USER) + "'")
+                if (text.contains("key=" + ShellWords.quoteAlways(bareKey()) + "\nmember_user="
+                                + ShellWords.quoteAlways(user.orElse(HOST_USER)))
                         && text.contains(HOSTS_HEADING)) {
                     found.add(config.resolveSibling(script.getFileName()));
                 }

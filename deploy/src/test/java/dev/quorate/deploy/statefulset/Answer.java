@@ -41,6 +41,13 @@ record Answer(String text, List<Finding> findings, List<String> shell) {
         return byHand.stream().flatMap(cure -> cure.lines().stream()).toList();
     }
 
+    Answer followedBy(Answer next) {
+        return new Answer(
+                text + "\n" + next.text,
+                findings,
+                Stream.concat(shell.stream(), next.shell.stream()).toList());
+    }
+
     /// The codes of all findings, notes included.
     List<String> codes() {
         return findings.stream().map(finding -> finding.code().id()).toList();

@@ -6,6 +6,7 @@ import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /// Gives printed commands to a real shell.
 final class Bash {
@@ -31,6 +32,16 @@ final class Bash {
         assertThat(run(new ProcessBuilder("bash", "-c", kubectl + block + ")\necho status $?")))
                 .contains("another pod or cluster", "status 1")
                 .doesNotContain("CHANGED");
+    }
+
+    /// The same for the script of a plan, which must end before it keeps any progress.
+    static void checkPlanLeavesOtherClusterUntouched(String script) {
+        var kubectl = "kubectl() { case \"$*\" in *' get '*) echo other ;; *) echo \"CHANGED $*\" >&2 ;; esac; }\n";
+        var block = script.substring(script.indexOf("bash /dev/fd/3"), script.indexOf("\nEND_OF_PLAN") + 21)
+                .replaceFirst("(?m)^snapshot=.*", "snapshot=/dev/null");
+        var bash = new ProcessBuilder("bash", "-c", kubectl + "export -f kubectl\n" + block + "\necho status $?");
+        bash.environment().putAll(Map.of("HOME", "/nonexistent", "ETCDCTL_USER", "root:x"));
+        assertThat(run(bash)).contains("another pod or cluster", "status 1").doesNotContain("CHANGED", "nonexistent");
     }
 
     /// Returns the output of a process that must succeed.

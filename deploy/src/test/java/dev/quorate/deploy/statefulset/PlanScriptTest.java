@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.cluster.snapshots.Snapshot;
-import dev.quorate.core.mask.SecretMask;
 import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,17 +26,18 @@ final class PlanScriptTest {
     private static final String DATA = "--data-dir=/var/lib/etcd/data";
     private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";
 
+    private static final String DONE = "All steps are done";
     private static final String RECOVER = "recover cluster from etcd-0";
     private static final String RESTORE = "restore cluster from latest";
 
     /// Each added container ends at once. A database is a file with its revision, or with the id of a new member.
     private static final String STAND_INS = """
         sleep() { :; }
-        seq() { echo 1; }
         on_volume() { sed "s#/var/lib/etcd#$PWD/$1#g; s/; sync//" <<<"$2"; }
         run_container() {
           jq '.status.ephemeralContainerStatuses =
-            [.spec.ephemeralContainers[] | {name, state: {terminated: {exitCode: 0}}}]' >next.json
+            [.spec.ephemeralContainers[] | {name, state: (if .name | startswith("join-")
+              then {running: {}} else {terminated: {exitCode: 0}} end)}]' >next.json
           pod=$(jq -r .metadata.name next.json)
           mv next.json $pod.json
           added=$(on_volume $pod "$(jq -r '.spec.ephemeralContainers[-1] | [.. | strings] | join(" ")' $pod.json)")
@@ -49,18 +49,32 @@ final class PlanScriptTest {
               install -D "${from%% *}" "${to%% *}/member/snap/db" ;;
           esac
         }
+        answer_as_etcd() {
+          case $1 in
+            *'member add'*) echo "abc, started, $(cut -d/ -f3 <<<"${1##*=}" | cut -d. -f1), ${1##*=}, client, true" >>members ;;
+            *'member promote'*) sed -i 's/true$/false/' members ;;
+            *'member list'*) cat members 2>/dev/null || true ;;
+            *'timeout=2s endpoint health'*) return 1 ;;
+            *'endpoint health'*) echo 'http://pod is healthy' ;;
+            *'endpoint hashkv'*) echo 'http://pod, 7' ;;
+            *'endpoint status'*) echo '"Leader" : 1' ;;
+          esac
+        }
         kubectl() {
           shift 2
           case "$*" in
+            'get statefulset'*) echo uid ;;
             *jsonpath*) jq -j .metadata.uid $3.json ;;
             'get pod'*) jq '.status.containerStatuses[].state = {} | .metadata.resourceVersion = "7"' $3.json ;;
             replace*) run_container ;;
             logs*) sed -n 's/^[0-9]/"Revision" : &/p' $2/data/member/snap/db ;;
             *'sh -ec'*) sh -ec "$(on_volume $2 "${@: -1}")" ;;
-            *'member list'*) printf 'abc, started, %s, peer, client, true\\n' etcd-1 etcd-2 ;;
+            delete\\ pod*) echo "$*" >>calls; jq 'del(.status.ephemeralContainerStatuses)' $3.json >next.json; mv next.json $3.json ;;
+            *etcdctl*) echo "$*" >>calls; answer_as_etcd "$*" ;;
             *) echo "$*" >>calls ;;
           esac
         }
+        export -f sleep on_volume run_container answer_as_etcd kubectl
         """;
 
     @TempDir
@@ -123,7 +137,7 @@ final class PlanScriptTest {
         store("etcd-0", "500");
         store("etcd-1", "400");
 
-        assertThat(run(wipeTwo(), RECOVER, "")).contains("Done").doesNotContain("Type lose");
+        assertThat(run(wipeTwo(), RECOVER, "")).contains(DONE).doesNotContain("Type lose");
         assertThat(listDatabases("etcd-0")).containsExactly("500", "500");
         assertThat(listDatabases("etcd-1")).containsExactlyInAnyOrder("400", "abc");
         assertThat(folder.resolve("calls"))
@@ -132,8 +146,8 @@ final class PlanScriptTest {
                         "exec etcd-0 -c join-",
                         "delete pod etcd-0",
                         "exec etcd-0 -c etcd",
-                        "member add etcd-1",
-                        "member add etcd-2");
+                        "--peer-urls=https://etcd-1.",
+                        "--peer-urls=https://etcd-2.");
     }
 
     @ParameterizedTest
@@ -155,11 +169,11 @@ final class PlanScriptTest {
 
         assertThat(run(cluster, RECOVER, "my $ecret"))
                 .containsOnlyOnce("Password")
-                .contains("Done");
+                .contains(DONE);
         assertThat(Files.readAllLines(folder.resolve("calls")))
-                .filteredOn(call -> call.contains("etcdctl"))
+                .filteredOn(call -> call.contains("etcdctl") && !call.endsWith("member list"))
                 .isNotEmpty()
-                .allMatch(call -> call.contains("--key=/tls/tls.key --user=root:my $ecret "));
+                .allMatch(call -> call.contains("--key=/tls/tls.key") && call.contains("--user=root:my $ecret "));
     }
 
     @Test
@@ -178,7 +192,7 @@ final class PlanScriptTest {
         assertThat(run(cluster, RESTORE, "")).contains("etcd-1 (revision 900)", "No data was changed");
         assertThat(folder.resolve("etcd-1/data/member/snap/db")).hasContent("900");
 
-        assertThat(run(cluster, RESTORE, "lose")).contains("Done");
+        assertThat(run(cluster, RESTORE, "lose")).contains(DONE);
         assertThat(listDatabases("etcd-0")).containsExactly("100");
         assertThat(listDatabases("etcd-1")).containsExactlyInAnyOrder("900", "abc");
     }
@@ -222,13 +236,15 @@ final class PlanScriptTest {
         for (var pod : ScriptedEtcd.PODS) {
             Files.writeString(folder.resolve(pod + ".json"), cluster.api.read("pod-" + pod));
         }
-        var script = STAND_INS + SecretMask.apply(cluster.refuse(command).script()) + " <<<'" + answer + "'\ntrue";
-        return Bash.run(new ProcessBuilder("bash", "-c", script).directory(folder.toFile()));
+        var script = cluster.refuse(command).script().replaceAll("(?m)^(step \\d+) \\d+", "$1 2");
+        var bash = new ProcessBuilder("bash", "-c", STAND_INS + "exec <<<'" + answer + "'\n" + script + "\ntrue");
+        bash.environment().put("HOME", folder.toString());
+        return Bash.run(bash.directory(folder.toFile()));
     }
 
     /// Returns the container in which etcd joins.
     private JsonNode runRepair(RecordedCluster cluster) throws IOException {
-        assertThat(run(cluster, "replace member etcd-1", "")).contains("Done");
+        assertThat(run(cluster, "replace member etcd-1", "")).contains(DONE);
         assertThat(folder.resolve("calls"))
                 .content()
                 .containsSubsequence("set image pod/etcd-1", "member add", "member promote abc");

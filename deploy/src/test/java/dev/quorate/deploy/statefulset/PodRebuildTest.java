@@ -17,6 +17,7 @@ import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -49,15 +50,15 @@ final class PodRebuildTest {
                             "q_stopped etcd-1",
                             "q_stopped etcd-2",
                             "q_stopped etcd-0",
-                            "q_compare etcd-1",
-                            "has no data to recover from",
+                            "compare etcd-1",
+                            "run q_has_data etcd-0",
                             "cp -a",
                             FORCE,
                             "ETCD_SNAPSHOT_COUNT",
                             "delete pod etcd-0",
-                            "member add etcd-1",
+                            "NEW --peer-urls=https://etcd-1.",
                             "delete pod etcd-1",
-                            "member add etcd-2")
+                            "NEW --peer-urls=https://etcd-2.")
                     .doesNotContain("patch statefulset");
         });
     }
@@ -99,7 +100,8 @@ final class PodRebuildTest {
     void advisesNeitherARestoreNorAReleaseAfterARecoveryThatFailedHalfWay() {
         var cluster = saveSnapshot(holdAll(wipeTwo()));
 
-        assertThat(cluster.diagnose().text()).contains(FORCE).doesNotContain(TOOL, "Delete the pod", "`abort`");
+        assertThat(cluster.diagnose().text()).contains(FORCE).doesNotContain(TOOL, "`abort`");
+        assertThat(cluster.ask("diagnose", Optional.empty()).text()).doesNotContain("Delete the pod", FORCE);
     }
 
     @Test
@@ -117,7 +119,7 @@ final class PodRebuildTest {
         List.of("etcd-1", "etcd-2").forEach(cluster.etcd::remove);
 
         assertThat(cluster.diagnose().text())
-                .contains("member add etcd-1 --learner")
+                .contains("member add --learner NEW --peer-urls=https://etcd-1.")
                 .doesNotContain("Prepare other hosts", "out of `endpoints`");
     }
 
@@ -134,7 +136,7 @@ final class PodRebuildTest {
                         "new id, so ask `diagnose`");
         assertThat(answer.script())
                 .containsSubsequence(
-                        "file='/my snapshots/one.db'",
+                        "snapshot='/my snapshots/one.db'",
                         SHA256,
                         "--bump-revision",
                         "--mark-compacted",
@@ -144,7 +146,7 @@ final class PodRebuildTest {
                         "mv $f",
                         "delete pod etcd-0",
                         "mv $f",
-                        "member add etcd-1");
+                        "NEW --peer-urls=https://etcd-1.");
     }
 
     @ParameterizedTest
@@ -246,8 +248,8 @@ final class PodRebuildTest {
         assertThat(cluster.refuse("recover cluster from etcd-1").script())
                 .containsSubsequence(
                         "q_stopped etcd-1",
-                        "q_read etcd-1",
-                        "'the running cluster' 500",
+                        "'the running cluster' 'echo 500'",
+                        "q_revision etcd-1",
                         "set image pod/etcd-0",
                         FORCE);
     }

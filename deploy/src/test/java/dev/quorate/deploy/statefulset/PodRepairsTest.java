@@ -20,7 +20,7 @@ final class PodRepairsTest {
     private static final String REPLACE = "replace member etcd-1";
     private static final String HOLD = "HELD-FOR-REPAIR";
     private static final String REMOVE = "member remove " + ScriptedEtcd.idOf(MIDDLE);
-    private static final String ADD = "member add etcd-1 --learner";
+    private static final String ADD = "member add --learner NEW --peer-urls=https://etcd-1.";
 
     @ParameterizedTest
     @ValueSource(strings = {"wiped", "damaged"})
@@ -29,10 +29,10 @@ final class PodRepairsTest {
         var script = cluster.diagnose().script();
 
         assertThat(script)
-                .containsSubsequence(HOLD, REMOVE, "mv $f", ADD, "delete pod etcd-1", "member promote")
-                .contains("q_etcdctl() { q_kubectl exec etcd-0 ");
+                .containsSubsequence(HOLD, REMOVE, "mv $f", ADD, "delete pod etcd-1", "run promote")
+                .contains("--endpoints=https://etcd-0.etcd.store.svc.cluster.local:2379 member remove");
         assertThat(script.replace("[ ! -f proxy ] || rm proxy;", ""))
-                .doesNotContain("rm ", "delete pvc", "patch statefulset");
+                .doesNotContain(" rm ", "delete pvc", "patch statefulset");
         assertThat(cluster.refuse(REPLACE).script()).isEqualTo(script);
     }
 
@@ -199,7 +199,7 @@ final class PodRepairsTest {
 
         var answer = cluster.diagnose();
         assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-repair-unfinished");
-        assertThat(answer.script()).contains(ADD, "localhost/etcd:v3.6.17").doesNotContain("member remove");
+        assertThat(answer.script()).contains(ADD, "localhost/etcd:v3.6.17").doesNotContain(REMOVE);
     }
 
     @Test

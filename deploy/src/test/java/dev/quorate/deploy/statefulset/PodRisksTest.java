@@ -59,7 +59,7 @@ final class PodRisksTest {
 
         assertThat(script)
                 .contains("member_removal.log")
-                .containsPattern("member remove \\w+ \\|\\| q_etcdctl member list");
+                .contains("*'member not found'*) [[ $* != *' member remove '* ]] || return 0");
     }
 
     @Test

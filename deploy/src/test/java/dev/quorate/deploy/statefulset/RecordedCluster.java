@@ -30,6 +30,8 @@ import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.remedy.Cure;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.testing.SettableClock;
 import dev.quorate.kubernetes.PodHosts;
 import dev.quorate.kubernetes.RepairAccess;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A recording that is observed, diagnosed and planned for as the bot does it. Every answer is checked for advice
 /// that fits only hosts, and for the syntax of its commands.
@@ -215,8 +218,22 @@ public final class RecordedCluster {
         return this;
     }
 
+    /// Includes the script that a person gets who asks for an advised command.
     Answer diagnose() {
-        return check(Answer.of(ask("diagnose", Optional.empty())));
+        var answer = check(Answer.of(ask("diagnose", Optional.empty())));
+        var planner = createPlanner();
+        var seen = observe();
+        return answer.findings().stream()
+                .flatMap(finding -> finding.plainCures().stream())
+                .flatMap(cure -> cure instanceof Cure.Command command
+                        ? planner.plan(command.request(), seen).stream()
+                        : Stream.empty())
+                .flatMap(planned ->
+                        planned instanceof Refusal refusal && refusal.remedy().use() == Remedy.Use.RUN_ITS_PLAN
+                                ? Stream.of(check(Answer.of(refusal)))
+                                : Stream.empty())
+                .distinct()
+                .reduce(answer, Answer::followedBy);
     }
 
     ClusterState observe() {
@@ -273,6 +290,9 @@ public final class RecordedCluster {
         if (answer.script().contains("( set -e")) {
             Bash.checkUsualAliasesChangeNothing(answer.script());
             Bash.checkOtherClusterStaysUntouched(answer.script());
+        }
+        if (answer.script().contains("END_OF_PLAN")) {
+            Bash.checkPlanLeavesOtherClusterUntouched(answer.script());
         }
         return answer;
     }

@@ -20,7 +20,6 @@ import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.PodAdvice;
@@ -66,8 +65,7 @@ public final class RestartMember extends BuiltInRunbook {
                 .or(() -> Guard.objectionToStop(member, now.health())
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.OUTAGE)
                         .map(objection -> MemberRestart.refuseWhileOneIsDown(
-                                now, refusals, RefusalFactory.codeOf(objection), objection.why(), objection.remedy())))
-                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)));
+                                now, refusals, RefusalFactory.codeOf(objection), objection.why(), objection.remedy())));
         return refusal.map(Planned.class::cast)
                 .or(() -> MemberGuards.findObstacle(now, member.address(), refusals))
                 .orElseGet(() -> planOnHost(now, member, Launcher.at(member.address(), now.seen()), refusals));

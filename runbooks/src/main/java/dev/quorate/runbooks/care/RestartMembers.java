@@ -18,7 +18,6 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -84,8 +83,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 .or(() -> refusals.checkMemberChange(
                         new Change.Stop(first.id()),
                         now.health(),
-                        first.peerUrls().getFirst()))
-                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMembers(order)));
+                        first.peerUrls().getFirst()));
     }
 
     /// Checks one member after the other; `ready` are those that have passed.
@@ -102,7 +100,7 @@ public final class RestartMembers extends BuiltInRunbook {
             return refusals.refuse(
                     RefusalCode.UNSUPPORTED_INSTALLATION,
                     "Several members run on " + host + ", and I support one etcd per host.",
-                    "Restart them by hand, one at a time and the leader last.");
+                    "Restart one member at a time, and the leader last.");
         }
         return MemberGuards.findObstacle(now, host, refusals).orElseGet(() -> {
             var place = Launcher.at(host, now.seen());

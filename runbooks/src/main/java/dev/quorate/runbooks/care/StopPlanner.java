@@ -11,7 +11,6 @@ import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.assessment.safety.Guard;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.ClusterId;
@@ -34,7 +33,6 @@ import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
@@ -51,22 +49,8 @@ import java.util.Optional;
 /// where the data is in doubt, or where the cluster is too small to spare any member.
 record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address host) {
     Planned plan() {
-        var refusal = refuseByQuorum()
-                .or(() -> ManualProcedure.ifNoSshLogin(seen, refusals).map(this::printCommands));
+        var refusal = refuseByQuorum();
         return refusal.isPresent() ? refusal.get() : EtcdHost.planOnHost(host, seen, refusals, this::planOnHost);
-    }
-
-    private Refusal printCommands(ManualProcedure hands) {
-        if (seen.host(host).isEmpty() && seen.sharedHostsOf(host).isEmpty()) {
-            return refusals.hostUnknown(host, seen.name());
-        }
-        var mayRun = seen.endpoints().stream()
-                .noneMatch(view -> seen.nameOf(view).equals(host) && view.isSilent(EndpointView.Silence.REFUSED));
-        return refuseUnseenQuorum(mayRun).orElseGet(() -> {
-            var effect = new Remarks.Builder();
-            describeEffect(effect);
-            return hands.stopMember(host, lockReason(), effect.build());
-        });
     }
 
     private Planned planOnHost(EtcdHost place) {

@@ -40,6 +40,10 @@ import java.util.stream.Collectors;
 /// The reasons on a host to refuse making it a member, for the first time or again.
 public final class HostGuards {
 
+    /// The bot would work on the unit that it has found. Only without a login does it leave the unit's name blank.
+    private static final String GET_SCRIPT =
+            "take `ssh` out of this cluster's configuration, so that I print a script for the right unit.";
+
     private final RefusalFactory refusals;
     private final ClusterState seen;
     private final HostView.Reached host;
@@ -232,12 +236,10 @@ public final class HostGuards {
                                 + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
                                 + ", but the endpoint in my configuration is " + endpoint
                                 + ". The unit may belong to another cluster.",
-                        Remedy.beforeAskingAgain(
-                                "If it does, repair this member by hand: I support one etcd per host. If not,"
-                                        + " correct the endpoint, or "
-                                        + locate("advertise-client-urls")
-                                                .change("correct")
-                                                .toClause() + ".")));
+                        Remedy.beforeAskingAgain("If it does, " + GET_SCRIPT + " If not, correct the endpoint, or "
+                                + locate("advertise-client-urls")
+                                        .change("correct")
+                                        .toClause() + ".")));
     }
 
     /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
@@ -280,7 +282,7 @@ public final class HostGuards {
                         RefusalCode.HOST_NOT_READY,
                         unit.name() + " on " + host.address() + " may not be this member's unit. Its data directory"
                                 + " has no write-ahead log, and the unit " + problem + ".",
-                        Remedy.beforeAskingAgain("If another unit ran this member, repair it by hand. If not, "
+                        Remedy.beforeAskingAgain("If another unit ran this member, " + GET_SCRIPT + " If not, "
                                 + locate("listen-peer-urls").change("correct").toClause() + ".")));
     }
 

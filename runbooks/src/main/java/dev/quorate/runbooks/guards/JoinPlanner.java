@@ -26,9 +26,7 @@ import java.util.function.Function;
 public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address address) {
     /// Returns the plan in which the host joins, or a refusal.
     public Planned planJoin(Optional<String> name, Function<JoinSteps, Planned> plan) {
-        var refusal = checkCluster()
-                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
-                        .map(hands -> hands.addMember(now, address, name.orElse(address.value()))));
+        var refusal = checkCluster();
         return refusal.isPresent()
                 ? refusal.get()
                 : LeftoverCleanupPlanner.planOnCleanHost(

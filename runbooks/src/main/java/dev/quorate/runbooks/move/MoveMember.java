@@ -23,7 +23,6 @@ import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -95,10 +94,6 @@ public final class MoveMember extends BuiltInRunbook {
                     Remedy.ofCommand("Add the new host.", Spares.commandToAdd(address, now.seen()))
                             .thenCommand(
                                     "When that is done, remove the old member.", BotCommand.remove(old.address())));
-        }
-        var hands = ManualProcedure.ifNoSshLogin(now.seen(), refusals);
-        if (hands.isPresent()) {
-            return hands.get().moveMember(old, address);
         }
         return LeftoverCleanupPlanner.planOnCleanHost(now, old.address(), refusals, place -> {
             var refusal = new DataLossGuards(refusals, now)

@@ -91,8 +91,7 @@ public final class ClusterWithoutQuorum {
     List<Address> memberHosts() {
         var hosts = new TreeSet<Address>();
         seen.endpoints().stream()
-                .map(EndpointView::endpoint)
-                .map(Url::address)
+                .map(seen::nameOf)
                 .filter(address -> !isProxy(address) && !hasLeftCluster(address))
                 .forEach(hosts::add);
         hostsWithWal().forEach(survivor -> hosts.add(survivor.address()));

@@ -42,7 +42,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                         || chosen.place()
                                 .host()
                                 .unit()
-                                .filter(unit -> unit.container().isEmpty())
+                                .filter(unit -> unit.container().isEmpty() && !unit.isSupposed())
                                 .isEmpty());
     }
 

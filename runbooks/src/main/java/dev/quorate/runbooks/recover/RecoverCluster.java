@@ -23,7 +23,6 @@ import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.text.Amounts;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.StartSafetyReview;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -136,9 +135,7 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Planned planFor(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         var lost = Set.copyOf(new LostHosts(ask, cluster, refusals).declaredLost());
-        var refusal = ManualProcedure.ifNoSshLogin(cluster.seen(), refusals)
-                .map(hands -> hands.recoverCluster(ask.word("X"), cluster.voters()))
-                .or(() -> new RecoveryGuards(refusals, cluster).findRefusal(lost));
+        var refusal = new RecoveryGuards(refusals, cluster).findRefusal(lost);
         return refusal.isPresent() ? refusal.get() : planFromNamedHost(ask, cluster, refusals);
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.RebuildObstacles;
 import dev.quorate.core.plan.Refusal;
@@ -28,9 +29,10 @@ import java.util.stream.Stream;
 record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> findRefusal(Set<Address> lost) {
-        return BlockingFindings.findBotFault(cluster.seen())
-                .map(refusals::forCause)
+        return refusals.refuseWithoutLogin(cluster.seen())
+                .or(() -> BlockingFindings.findBotFault(cluster.seen()).map(refusals::forCause))
                 .or(this::refuseForeignManager)
+                .or(this::refuseSharedHost)
                 .or(() -> refuseUnreachedHost(lost))
                 .or(() -> refuseWrongLostHost(lost))
                 .or(this::refuseUnstoppable)
@@ -105,6 +107,12 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<Refusal> refuseSharedHost() {
+        return cluster.memberHosts().stream()
+                .flatMap(member -> SharedHostGuard.refuseIfOnSharedHost(member, cluster.seen()).stream())
+                .findFirst();
     }
 
     /// A cluster that serves can get its lost keys through etcd's API, whoever runs it.

@@ -14,9 +14,7 @@ import dev.quorate.core.plan.LatestRestoreGuard;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.remedy.Remedy;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -102,18 +100,6 @@ public final class RestoreCluster extends BuiltInRunbook {
             RefusalFactory refusals,
             Snapshot snapshot,
             Optional<RestoredMoment> moment) {
-        var hands = ManualProcedure.ifNoSshLogin(cluster.seen(), refusals);
-        if (hands.isPresent()) {
-            var warnings = new Remarks.Builder();
-            moment.map(RestoredMoment::remarks).ifPresent(warnings::addAll);
-            warnings.addAll(new SnapshotWarnings(snapshot, cluster.seen(), moment).remarks());
-            new LoginAfterRestore(snapshot, cluster.seen().lineage().clients())
-                    .warning()
-                    .ifPresent(warnings::add);
-            return hands.get()
-                    .restoreCluster(
-                            snapshot, cluster.voters(), ask.targets(LostHosts.HOSTS_PLACEHOLDER), warnings.build());
-        }
         var lost = new LostHosts(ask, cluster, refusals);
         var refusal = new RecoveryGuards(refusals, cluster)
                 .findRefusal(lost.absentHosts())

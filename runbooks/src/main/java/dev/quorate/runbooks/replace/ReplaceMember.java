@@ -13,7 +13,6 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.LearnerPromotion;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.UnstartedMemberPlanner;
@@ -98,9 +97,6 @@ public final class ReplaceMember extends BuiltInRunbook {
                 .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(host))
                 // It is healthy or a learner, another member is down, or the quorum would not hold.
                 .or(() -> ReplacementGuards.findRefusal(now, failed))
-                // The bot has no SSH login. The refusal has the commands for a person.
-                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
-                        .map(hands -> hands.replaceMember(now, failed)))
                 // The host is gone, or has no etcd any more.
                 .or(() -> LostHostGuard.findRefusal(now, refusals, failed))
                 // No known unit runs etcd there, or an unfinished plan has left a mask or settings.

@@ -18,7 +18,6 @@ import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.LearnerPromotion;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.guards.RootCauseGuards;
@@ -89,7 +88,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 .or(() -> refuseIfOthersDown(now, refusals, dead))
                 .or(() -> new LearnerPromotion(now, refusals).refusePendingLearner())
                 .or(() -> checkQuorumGuard(now, refusals, dead))
-                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(_ -> refuseWithoutSsh(refusals, dead)))
+                .or(() -> refusals.refuseWithoutLogin(now.seen()))
                 .or(() -> firstRefusal(hosts, host -> refuseUnconfiguredHost(now, refusals, host)));
         return refusal.isPresent() ? refusal.get() : new MultiReplacePlanner(now, refusals, dead, hosts).plan();
     }
@@ -174,17 +173,6 @@ public final class ReplaceMembers extends BuiltInRunbook {
                         "The healthy members hold different data: " + different.describeDetails() + ".",
                         different.remedy()))
                 : Optional.empty();
-    }
-
-    private static Refusal refuseWithoutSsh(RefusalFactory refusals, List<Member> dead) {
-        var remedy = Remedy.of(List.of());
-        for (var member : dead) {
-            remedy = remedy.thenCommand("Remove " + member.where() + ".", BotCommand.remove(member.address()));
-        }
-        return refusals.refuse(
-                RefusalCode.NOT_CONFIGURED,
-                "I have no SSH login for this cluster, so I cannot start a new member.",
-                remedy.thenByHand("Then `add member` prints the commands for a new host."));
     }
 
     private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, RefusalFactory refusals, Address host) {

@@ -32,7 +32,6 @@ import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
-import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.PodAdvice;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -178,8 +177,7 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Planned planWithoutHost(PlanContext now, RefusalFactory refusals, Member member) {
         if (now.health().healthy(member)) {
-            return ManualProcedure.ifNoSshLogin(now.seen(), refusals)
-                    .map(hands -> hands.removeMember(now, member))
+            return refusals.refuseWithoutLogin(now.seen())
                     .orElseGet(() -> refusals.refuse(
                             RefusalCode.MEMBER_RUNNING,
                             "etcd on " + member.where()

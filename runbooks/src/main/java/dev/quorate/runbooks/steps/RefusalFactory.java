@@ -21,6 +21,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.shell.SupposedHosts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -170,6 +171,14 @@ public record RefusalFactory(String what) {
                 Remedy.beforeAskingAgain(Remedy.describeAddHost(address, cluster)));
     }
 
+    /// Refuses if the cluster is watched only through its API.
+    public Optional<Refusal> refuseWithoutLogin(ClusterState seen) {
+        return seen.hosts().stream()
+                .filter(SupposedHosts::hasNoLogin)
+                .findFirst()
+                .map(host -> hostUnreached((HostView.Unreached) host));
+    }
+
     public Refusal hostUnreached(HostView.Unreached host) {
         return refuse(
                 host.obstacle() == HostView.Obstacle.NOT_CONFIGURED
@@ -186,7 +195,7 @@ public record RefusalFactory(String what) {
                 Distribution::changingMembers,
                 "First copy etcd's data on " + at
                         + " to a safe place: I have not checked that the other members have all of it. Then use the"
-                        + " tool that set up this etcd, or work by hand. etcd's guide \"Runtime reconfiguration\" has"
+                        + " tool that set up this etcd. Otherwise etcd's guide \"Runtime reconfiguration\" has"
                         + " the steps.");
     }
 
@@ -208,8 +217,8 @@ public record RefusalFactory(String what) {
                                 ? "First copy etcd's data on " + at + " to a safe place."
                                 : "First copy etcd's data on every host to a safe place, and find out which host has"
                                         + " the newest data.")
-                        + " Then use the tool that set up this etcd, or work by hand."
-                        + " etcd's guide \"Disaster recovery\" has the steps.");
+                        + " Then use the tool that set up this etcd."
+                        + " Otherwise etcd's guide \"Disaster recovery\" has the steps.");
     }
 
     public Refusal noUnit(Address at, String why) {

@@ -51,19 +51,23 @@ record UnitLauncher(EtcdHost place) implements SystemdLauncher {
                 new HostCheck.Unmasked(address(), unit()));
     }
 
+    /// What nobody has seen may be a container, which keeps its settings at each restart.
     @Override
     public boolean restartsToDropOverride() {
-        return false;
+        return place.unit().isSupposed();
     }
 
     @Override
     public List<Step> dropOverride(UnitOverrides overrides, Url peerUrl, Check serves) {
-        return HostSteps.removeOverride(place, overrides, serves, Risk.CHANGING);
+        return restartsToDropOverride()
+                ? restartWithoutOverride(overrides, peerUrl, serves, Risk.DISASTER)
+                : HostSteps.removeOverride(place, overrides, serves, Risk.CHANGING);
     }
 
     @Override
     public List<Step> restartWithoutOverride(UnitOverrides overrides, Url peerUrl, Check serves, Risk risk) {
-        var title = "Start " + unit() + " on " + address() + " with its usual quota";
+        var title = "Start " + unit() + " on " + address() + " with its usual "
+                + (restartsToDropOverride() ? "settings" : "quota");
         return HostSteps.restartWithoutOverride(
                 place, overrides, serves, HostSteps.startAgain(place, title, peerUrl, serves, risk));
     }

@@ -200,8 +200,7 @@ public record UnitOverrides(
         return new Refused(refusals.refuse(
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.name() + " on " + at + " " + why + ". So I cannot override its settings safely.",
-                "Move the bootstrap settings (initial-cluster, initial-cluster-state, discovery) into Environment="
-                        + " lines of a drop-in (`systemctl edit "
-                        + unit.name() + "`). Then ask again, or repair the member by hand."));
+                Remedy.beforeAskingAgain("Move the bootstrap settings (initial-cluster, initial-cluster-state,"
+                        + " discovery) into Environment= lines of a drop-in (`systemctl edit " + unit.name() + "`).")));
     }
 }

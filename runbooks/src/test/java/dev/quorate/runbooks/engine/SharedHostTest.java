@@ -35,6 +35,7 @@ import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.shell.Commands;
 import dev.quorate.core.shell.PublishedPorts;
+import dev.quorate.core.shell.SeenHostShell;
 import dev.quorate.core.testing.SettableClock;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.care.StopMember;
@@ -137,7 +138,8 @@ final class SharedHostTest {
         var seen = inCompose(5).leads(2).state();
         var planned = (Plan) plan(command, seen);
         var plan = PublishedPorts.find(planned, seen).addTo(planned);
-        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), seen, Credentials.NONE)
+        var script = new SeenHostShell(plan, seen, Credentials.NONE)
+                .writeScript(new Digest("7f3a91c2".repeat(8)))
                 .orElseThrow();
 
         var calls = plan.steps().stream()
@@ -209,10 +211,10 @@ final class SharedHostTest {
         var scene = withoutSsh(onOneHost("10.0.1.1", 12_379, 22_379, 32_379).silent(2));
 
         assertThat(printSteps(new StartMember(), "start member etcd2", scene))
-                .contains("no ssh")
+                .contains("run change 10.0.1.1:22379 start")
                 .doesNotContain("`endpoints`");
         assertThat(printSteps(new StopMember(), "stop member etcd2", scene))
-                .contains("UNIT=\n")
+                .contains("SERVICE_1=''", "run change 10.0.1.1:22379 stop")
                 .doesNotContain("`endpoints`");
     }
 
@@ -223,10 +225,12 @@ final class SharedHostTest {
         scene.silent(2).silent(3).reading(1, new EndpointView.NotCurrent("no leader", listed));
 
         assertThat(printSteps(new RecoverCluster(), "recover cluster from etcd1", scene))
-                .contains("DATA=\n", "UNIT=\n", "down() {\n    { test -n \"$DATA\"", "up() {\n    { test -n \"$DATA\"")
-                .contains("http://10.0.1.1:12379 member add etcd2 --learner --peer-urls=http://10.0.1.1:7020")
-                .endsWith("`promote member 10.0.1.1:32379`.")
-                .doesNotContain("`add member");
+                .contains("DATA='' DATA_1='' DATA_2='' DATA_3=''\n", "SERVICE='' SERVICE_1='' SERVICE_2=''")
+                .contains("10.0.1.1:22379) number=2 host=10.0.1.1 ;;")
+                .containsSubsequence(
+                        "http://10.0.1.1:12379 member add --learner NEW --peer-urls=http://10.0.1.1:7020",
+                        "run change 10.0.1.1:22379 start",
+                        "run promote http://10.0.1.1:7030");
     }
 
     @Test
@@ -334,11 +338,11 @@ final class SharedHostTest {
                             : EndpointView.Silent.of(port, view.evidence(), EndpointView.Silence.REFUSED, "refused"));
         }
         var seen = scene.state();
-        var script = Commands.script(
-                (Plan) plan("replace member 10.0.1.2", seen), new Digest("7f3a91c2".repeat(8)), seen, Credentials.NONE);
+        var script = new SeenHostShell((Plan) plan("replace member 10.0.1.2", seen), seen, Credentials.NONE)
+                .writeScript(new Digest("7f3a91c2".repeat(8)));
         var waits = script.orElseThrow()
                 .lines()
-                .filter(line -> line.contains("endpoint health"))
+                .filter(line -> line.contains("endpoint health") && line.startsWith("await"))
                 .toList();
 
         assertThat(waits.getFirst()).contains("has 2").doesNotContain(":22379");
@@ -364,7 +368,7 @@ final class SharedHostTest {
     }
 
     private static String printSteps(Runbook runbook, String command, Scene scene) {
-        var refusal = new RunbookCall(runbook, command, scene).refusal();
+        var refusal = new RunbookCall(runbook, command, scene).refusalWithScript();
         return refusal.why() + " " + refusal.remedy().textWithBlocks();
     }
 

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.shell.Commands;
+import dev.quorate.core.shell.SeenHostShell;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.recover.RecoverCluster;
@@ -97,7 +97,7 @@ final class PastedScriptTest {
         Files.delete(home.resolve("calls"));
 
         assertThat(paste(script, HEALTHY_SSH))
-                .contains("it did nothing now", "a new preview")
+                .contains("it did nothing now", "ask Quorate again")
                 .doesNotContain("All steps are done", "STOPPED")
                 .endsWith("alive\n");
         assertThat(home.resolve("calls")).doesNotExist();
@@ -121,7 +121,7 @@ final class PastedScriptTest {
 
     @Test
     void a_wait_ends_at_its_limit() throws Exception {
-        var script = replacement().orElseThrow().replace("has 2 ' is healthy", "has 3 ' is healthy");
+        var script = replacement().orElseThrow().replace("await has 2 ' is", "await has 3 ' is");
 
         assertThat(paste(script.replace("limit=30", "limit=1")))
                 .contains("Waited 1 s in vain", "STOPPED before step 1.");
@@ -180,8 +180,8 @@ final class PastedScriptTest {
     }
 
     private static Optional<String> script(Runbook runbook, String line, Scene scene) {
-        return Commands.script(
-                new RunbookCall(runbook, line, scene).plan(), new Digest("7f3a91c2".repeat(8)), scene.state(), ROOT);
+        return new SeenHostShell(new RunbookCall(runbook, line, scene).plan(), scene.state(), ROOT)
+                .writeScript(new Digest("7f3a91c2".repeat(8)));
     }
 
     private static String cut(String text) {

@@ -13,12 +13,11 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.planning.ManualRepair;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.runbooks.Runbooks;
-import dev.quorate.runbooks.guards.ManualProcedure;
-import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -47,16 +46,22 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
         };
     }
 
-    public Planned planned() {
+    /// Returns the refusal as a person gets it: with the plan's script, if the hosts are the obstacle.
+    public Refusal refusalWithScript() {
+        var refusal = refusal();
+        return new ManualRepair(runbook, ask(), scene.state()).answer(refusal).orElse(refusal);
+    }
+
+    private Ask ask() {
         var words = new ArrayDeque<>(List.of(line.split(" ", -1)));
         var slots = new HashMap<String, Ask.Argument>();
         runbook.phrase().parts().forEach(part -> read(part, words, slots));
-        var planned = runbook.plan(
-                new Ask(runbook.name(), Scene.NAME, slots, Optional.of("its disk died"), "alice"), scene.state());
-        // Without a login, no command can be checked.
-        if (planned instanceof Refusal refusal
-                && ManualProcedure.ifNoSshLogin(scene.state(), new RefusalFactory(""))
-                        .isEmpty()) {
+        return new Ask(runbook.name(), Scene.NAME, slots, Optional.of("its disk died"), "alice");
+    }
+
+    public Planned planned() {
+        var planned = runbook.plan(ask(), scene.state());
+        if (planned instanceof Refusal refusal) {
             assertNoCommandHidesInWords(refusal.remedy());
         }
         assertThat(PlanWalk.refuseIfItWouldHalt(planned, scene.state()))

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.settings.ExecStartArguments;
 import dev.quorate.core.shell.Commands;
+import dev.quorate.core.shell.SeenHostShell;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;
@@ -64,7 +65,8 @@ final class ExecStartSecretsTest {
             throws IOException, InterruptedException {
         var scene = withUnit(scenes().dead(3, 2), 2, execStart);
         var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
-        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+        var script = new SeenHostShell(plan, scene.state(), NO_LOGIN)
+                .writeScript(new Digest("7f3a91c2".repeat(8)))
                 .orElseThrow();
 
         assertThat(listCommands(plan)).contains("# ExecStart as on the host").doesNotContain("hunter");
@@ -98,7 +100,8 @@ final class ExecStartSecretsTest {
     void a_recovery_keeps_the_variables_too() throws IOException, InterruptedException {
         var scene = withUnit(scenes().loneSurvivor(3), 1, DOCKER + IMAGE + ETCD);
         var plan = new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).plan();
-        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+        var script = new SeenHostShell(plan, scene.state(), NO_LOGIN)
+                .writeScript(new Digest("7f3a91c2".repeat(8)))
                 .orElseThrow();
 
         assertThat(listCommands(plan) + script).doesNotContain("hunter");
@@ -111,7 +114,8 @@ final class ExecStartSecretsTest {
     void a_script_stops_before_any_change_if_the_unit_has_lost_a_flag_since() throws IOException, InterruptedException {
         var scene = withUnit(scenes().dead(3, 2), 2, "/usr/bin/etcd --initial-cluster-state=new" + ETCD);
         var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
-        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+        var script = new SeenHostShell(plan, scene.state(), NO_LOGIN)
+                .writeScript(new Digest("7f3a91c2".repeat(8)))
                 .orElseThrow();
         var check = findHereDocument(script.substring(0, script.indexOf("\nstep 1 ")), "awk");
 
@@ -139,7 +143,8 @@ final class ExecStartSecretsTest {
             throws IOException, InterruptedException {
         var scene = withUnit(scenes().dead(3, 2), 2, execStart);
         var plan = new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
-        var script = Commands.script(plan, new Digest("7f3a91c2".repeat(8)), scene.state(), NO_LOGIN)
+        var script = new SeenHostShell(plan, scene.state(), NO_LOGIN)
+                .writeScript(new Digest("7f3a91c2".repeat(8)))
                 .orElseThrow();
 
         assertThat(runScriptOfDropIn(SecretMask.apply(script))).isEqualTo(plannedCommand(plan));

@@ -197,12 +197,17 @@ public final class Advisor {
         return findPlan(command).map(Plan::title).orElse(command.typed() + " in " + seen.name());
     }
 
-    /// `restore keys` stays unchecked, because planning it copies the keys.
+    /// `restore keys` stays unchecked, because planning it copies the keys. A command that gets the script of its plan
+    /// counts as accepted, and that script is too long to take its place.
     private Optional<Planned> plan(BotCommand command) {
         if (command.verb() == BotCommand.Verb.RESTORE_KEYS) {
             return Optional.empty();
         }
-        return plannedCommands.computeIfAbsent(command, _ -> planner.plan(command, seen));
+        return plannedCommands.computeIfAbsent(
+                command,
+                _ -> planner.plan(command, seen)
+                        .filter(planned -> !(planned instanceof Refusal refusal
+                                && refusal.remedy().use() == Remedy.Use.RUN_ITS_PLAN)));
     }
 
     private Finding withWorkingCures(Finding finding) {

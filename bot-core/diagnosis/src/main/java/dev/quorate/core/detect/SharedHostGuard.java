@@ -27,7 +27,7 @@ public final class SharedHostGuard {
         return refuseFirst(seen.sharedHostsOf(member).stream(), seen);
     }
 
-    /// Without a login, the runbook's steps by hand stay as they are.
+    /// Without a login, that is the reason to name.
     private static Optional<Refusal> refuseFirst(Stream<Address> shared, ClusterState seen) {
         return shared.filter(host -> seen.facts(host).isPresent()).findFirst().map(host -> refuse(host, seen));
     }
@@ -37,6 +37,6 @@ public final class SharedHostGuard {
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 "I planned nothing for " + seen.name() + ".",
                 "Several members run on " + host + ", and I cannot tell their units and data directories apart.",
-                Remedy.byHand("Do it by hand. I print the steps if this cluster has no `ssh` in my configuration."));
+                Remedy.byHand("Use the tool that set up these members."));
     }
 }

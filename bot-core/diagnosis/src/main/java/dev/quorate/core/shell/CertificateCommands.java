@@ -1,11 +1,12 @@
 package dev.quorate.core.shell;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.cluster.hosts.TlsFiles;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.plan.HostShell;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a person would type for the actions on certificates; a part of [Commands].
@@ -16,35 +17,34 @@ final class CertificateCommands {
         var kept = "." + action.suffix();
         Stream<String> lines = switch (action) {
             case Action.RenewWithKubeadm(_, var files, _, var folder) -> kubeadmCommands(files, folder);
-            case Action.RenewWithCommand(_, _, _, var command, var variables) ->
-                Stream.of(variables.entrySet().stream()
-                                .map(one -> one.getKey() + "=" + one.getValue() + " ")
-                                .collect(Collectors.joining("", "env ", ""))
-                        + "sh -c " + ShellWords.quoteAlways(ShellWords.quoteAlways(command)));
+            case Action.RenewWithCommand(_, _, _, var own, var variables) -> {
+                var settings = variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
+                yield Stream.of(command(command("env", settings.toArray(String[]::new)) + " sh -c", own));
+            }
             case Action.DiscardCertificates(_, var files, _) ->
-                files.stream().map(file -> "rm -f " + file + TlsFiles.STAGED_SUFFIX);
+                files.stream().map(file -> command("rm -f", file + TlsFiles.STAGED_SUFFIX));
             case Action.InstallCertificates(_, var files, _, _) ->
                 Stream.concat(
-                        files.stream().map(file -> "cp -p " + file + " " + file + kept),
-                        files.stream().map(file -> "cp " + file + TlsFiles.STAGED_SUFFIX + " " + file));
+                        files.stream().map(file -> command("cp -p", file, file + kept)),
+                        files.stream().map(file -> command("cp", file + TlsFiles.STAGED_SUFFIX, file)));
             case Action.RestoreCertificates(_, var files, _) ->
-                files.stream().map(file -> "cp " + file + kept + " " + file);
+                files.stream().map(file -> command("cp", file + kept, file));
         };
-        return lines.map(line -> "ssh " + action.host() + " sudo " + line).toList();
+        return lines.map(line -> HostShell.sudo(action.host(), line)).toList();
     }
 
     private static Stream<String> kubeadmCommands(List<String> files, String folder) {
         var work = "/tmp/renewal";
         var lines = new ArrayList<>(List.of(
-                "mkdir -m 0700 " + work + " " + work + "/etcd",
-                "ln -s " + folder + "/etcd/ca.crt " + folder + "/etcd/ca.key " + work + "/etcd/"));
+                command("mkdir -m 0700", work, work + "/etcd"),
+                command("ln -s", folder + "/etcd/ca.crt", folder + "/etcd/ca.key", work + "/etcd/")));
         files.stream().filter(file -> file.endsWith(".crt")).forEach(file -> {
             var name = file.replace(folder + "/", "");
-            lines.add("cp " + file + " " + work + "/" + name);
-            lines.add("kubeadm certs renew " + name.replace(".crt", "").replace('/', '-') + " --cert-dir " + work);
+            lines.add(command("cp", file, work + "/" + name));
+            lines.add(command("kubeadm certs renew", name.replace(".crt", "").replace('/', '-'), "--cert-dir", work));
         });
-        files.forEach(file -> lines.add("mv " + work + file.replace(folder, "") + " " + file + TlsFiles.STAGED_SUFFIX));
-        lines.add("rm -r " + work);
+        files.forEach(file -> lines.add(command("mv", work + file.replace(folder, ""), file + TlsFiles.STAGED_SUFFIX)));
+        lines.add(command("rm -r", work));
         return lines.stream();
     }
 }

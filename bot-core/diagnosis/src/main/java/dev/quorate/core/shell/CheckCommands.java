@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The commands that show whether a check holds, and what a [PastedScript] waits for in their output.
+/// The commands that show whether a check holds, and what a [PlanScript] waits for in their output.
 record CheckCommands(StepEndpoints endpoints, Generation generation) {
 
     /// From 3.5 on, etcdctl calls a member unhealthy while the database is full.

@@ -5,8 +5,6 @@ import static dev.quorate.core.plan.HostShell.command;
 import static dev.quorate.core.plan.HostShell.sudo;
 import static dev.quorate.core.plan.HostShell.withInput;
 
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.certificates.Credentials;
 import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.cluster.hosts.StartLock;
@@ -15,7 +13,6 @@ import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.ExecStartEdit;
 import dev.quorate.core.plan.HostShell;
 import dev.quorate.core.plan.Mask;
@@ -29,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The commands and file contents that a person would type for an action. They are used for the full plan, for
-/// `--json`, and for the script of a preview. Quorate never runs these lines: it calls etcd's API and sends fixed
+/// `--json`, and for a [PlanScript]. Quorate never runs these lines: it calls etcd's API and sends fixed
 /// scripts.
 public final class Commands {
 
@@ -39,7 +36,7 @@ public final class Commands {
     /// for etcdctl, and `generation` is that of the members.
     public static List<String> of(Step step, Url via, Generation generation) {
         var endpoints = new StepEndpoints(via, List.of(), StepEndpoints.like(via));
-        var action = commandsForAction(step.action(), new EtcdctlCommands(via, generation), "", List.of(step));
+        var action = commandsForAction(step.action(), new EtcdctlCommands(via, generation), List.of(step));
         return withCheck(step.changes() ? action : List.of(), step, endpoints, generation);
     }
 
@@ -77,15 +74,6 @@ public final class Commands {
                 .toList();
     }
 
-    /// Returns the whole plan as a script that can be pasted into a shell, after some sentences about it. Empty if
-    /// no script can do the plan.
-    ///
-    /// - `seen`: the observation that the plan was made from
-    /// - `bot`: what the bot shows to etcd
-    public static Optional<String> script(Plan plan, Digest digest, ClusterState seen, Credentials bot) {
-        return new PastedScript(plan, digest, seen, bot).write();
-    }
-
     /// Returns an action on a pod as lines of the script that Quorate prints when it may not change the pods. They call
     /// that script's functions. Empty if no tool can do the action.
     public static List<String> forPodScript(Plan plan, Action.OnHost action) {
@@ -96,17 +84,21 @@ public final class Commands {
 
     /// Returns the commands that change something, for a step on the cluster or on a machine.
     static List<String> forAction(Plan plan, Step step, Url via) {
-        var commands = new ArrayList<String>();
-        step.action()
-                .as(Action.Starts.class)
-                .filter(start -> plan.fingerprint().isLockedOn(start.host()))
-                .ifPresent(
-                        start -> commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit()))));
-        if (step.changes()) {
-            var wal = plan.focusOf(step).map(HostFocus::walDirectory).orElse("");
-            commands.addAll(
-                    commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), wal, plan.steps()));
+        if (step.action() instanceof Action.OnHost action) {
+            return forHostAction(plan, step, action);
         }
+        return step.changes()
+                ? commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), plan.steps())
+                : List.of();
+    }
+
+    static List<String> forHostAction(Plan plan, Step step, Action.OnHost action) {
+        var commands = new ArrayList<String>();
+        if (action instanceof Action.Starts start && plan.fingerprint().isLockedOn(start.host())) {
+            commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit())));
+        }
+        commands.addAll(commandsOnHost(
+                action, plan.focusOf(step).map(HostFocus::walDirectory).orElse(""), plan.steps()));
         return commands;
     }
 
@@ -117,12 +109,11 @@ public final class Commands {
                 .toList();
     }
 
-    private static List<String> commandsForAction(
-            Action action, EtcdctlCommands etcdctl, String wal, List<Step> steps) {
+    private static List<String> commandsForAction(Action action, EtcdctlCommands etcdctl, List<Step> steps) {
         return switch (action) {
             case Action.Look _ -> List.of(etcdctl.statusCommand());
             case Action.SaveSnapshot(var from, var file) ->
-                List.of(new EtcdctlCommands(from, etcdctl.generation()).command("snapshot save " + file));
+                List.of(new EtcdctlCommands(from, etcdctl.generation()).command(command("snapshot save", file)));
             case Action.MoveLeader(_, var to) -> List.of(etcdctl.command("move-leader " + to));
             case Action.RemoveMember(var id) -> List.of(etcdctl.command("member remove " + id));
             case Action.AddLearner(var url) -> List.of(etcdctl.command("member add --learner NEW --peer-urls=" + url));
@@ -152,7 +143,7 @@ public final class Commands {
             case Action.DisarmCorrupt _, Action.DisarmAlarms _, Action.DisarmNoSpace _ ->
                 List.of(etcdctl.command("alarm disarm"));
             case Action.RemoveAdded(var url) -> List.of(etcdctl.command("member remove " + etcdctl.lookUpId(url)));
-            case Action.OnHost onHost -> commandsOnHost(onHost, wal, steps);
+            case Action.OnHost onHost -> commandsOnHost(onHost, "", steps);
         };
     }
 
@@ -168,7 +159,7 @@ public final class Commands {
             when Container.isKubelet(unit) ->
                 asRoot(
                         at,
-                        "while grep -q ' " + Container.MANIFEST + " ' /proc/self/mountinfo; do umount "
+                        command("while grep -q", " " + Container.MANIFEST + " ") + " /proc/self/mountinfo; do umount "
                                 + Container.MANIFEST + "; done",
                         command("rm -f", path));
             case Action.Fence(_, var unit) -> stopCommands(at, unit);
@@ -222,12 +213,7 @@ public final class Commands {
             case Action.LockStart locking -> asRoot(at, locking.lock().commands());
             case Action.Disable(_, var unit) -> asRoot(at, "systemctl disable " + unit);
             case Action.Enable(_, var unit) -> asRoot(at, "systemctl enable " + unit);
-            case Action.CopyData(_, var directory, var suffix) ->
-                asRoot(
-                        at,
-                        listData(directory, wal)
-                                .flatMap(path -> copy(path, path + "." + suffix))
-                                .toList());
+            case Action.CopyData(_, var directory, var suffix) -> asRoot(at, copyData(directory, wal, suffix));
             case Action.CommitLog(_, var directory) ->
                 List.of("# no tool of etcd does this: append one HardState record, with the last index as its commit,"
                         + " to the last file in "
@@ -244,10 +230,9 @@ public final class Commands {
                                 + command(
                                         " -type f -exec sha256sum {} + >",
                                         directory + "/backup." + suffix + ".sha256"));
-            case Action.SendSnapshot(_, var file, _, var directory, var name) ->
-                List.of(sudo(at, command("install -D -m 0600 /dev/stdin", directory + "/" + name))
-                        + command(" <", file));
-            case Action.RestoreData made -> restoreCommands(made, wal);
+            case Action.SendSnapshot send -> List.of(sudo(at, receive(send)) + command(" <", send.fileName()));
+            case Action.RestoreData made ->
+                asRoot(at, restore(made, wal, HostShell.tool(made.program(), List.of(made.dataDirectory()), false)));
             case PodAction onPod -> new PodCommands(onPod.pod(), Optional.empty(), Optional.empty(), false).of(onPod);
             case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
@@ -257,7 +242,7 @@ public final class Commands {
         return Stream.of(wal, directory + "/member").filter(path -> !path.isEmpty());
     }
 
-    private static List<String> rename(String directory, String wal, String from, String to) {
+    static List<String> rename(String directory, String wal, String from, String to) {
         return Stream.concat(listData(directory, wal), Stream.of(directory + "/proxy"))
                 .map(path -> ifExists(path + from, "mv -T", path + from, path + to))
                 .toList();
@@ -265,6 +250,17 @@ public final class Commands {
 
     private static String ifExists(String path, String start, String... arguments) {
         return command("test ! -e", path) + " || " + command(start, arguments);
+    }
+
+    static List<String> copyData(String directory, String wal, String suffix) {
+        return listData(directory, wal)
+                .flatMap(path -> copy(path, path + "." + suffix))
+                .toList();
+    }
+
+    /// The command reads the snapshot from its standard input.
+    static String receive(Action.SendSnapshot send) {
+        return command("install -D -m 0600 /dev/stdin", send.dataDirectory() + "/" + send.name());
     }
 
     /// The checksums come last, and say that the copy is whole.
@@ -277,10 +273,10 @@ public final class Commands {
                         to + ".cksum"));
     }
 
-    private static List<String> restoreCommands(Action.RestoreData made, String wal) {
+    /// `tool` is the words that run etcdutl.
+    static List<String> restore(Action.RestoreData made, String wal, String tool) {
         var data = made.dataDirectory();
         var fresh = made.stagingDirectory();
-        var tool = HostShell.tool(made.program(), List.of(data), false);
         var commands = new ArrayList<>(List.of(
                 command("rm -rf", fresh),
                 command(tool, made.arguments(fresh).toArray(String[]::new)) + " </dev/null",
@@ -293,7 +289,7 @@ public final class Commands {
         if (!made.owner().equals("root")) {
             commands.add(command("chown", made.owner() + ":", data));
         }
-        return asRoot(made.host(), commands);
+        return commands;
     }
 
     private static List<String> stopCommands(Address at, String unit) {

@@ -3,9 +3,25 @@ package dev.quorate.core.shell;
 import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.versions.Generation;
+import dev.quorate.core.settings.ShellWords;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Builds etcdctl command lines for one endpoint, in the syntax of the members' generation.
 record EtcdctlCommands(Url via, Generation generation) {
+    private static final Pattern ENDPOINT = Pattern.compile("--endpoints=([^\\s)']+)");
+
+    /// Returns the endpoints that these commands call.
+    static List<Url> findEndpointsIn(Stream<String> commands) {
+        return commands.flatMap(command -> ENDPOINT.matcher(command).results())
+                .map(found -> found.group(1))
+                .distinct()
+                .sorted()
+                .flatMap(url -> Url.parse(url).stream())
+                .toList();
+    }
+
     String command(String words) {
         return switch (generation) {
             case V2 -> "etcdctl --endpoint=" + via + " " + words;
@@ -34,7 +50,8 @@ record EtcdctlCommands(Url via, Generation generation) {
 
     /// Returns a word that the shell replaces with the id of the member at this peer URL.
     String lookUpId(Url peerUrl) {
-        return "\"$(" + memberListCommand() + " | grep -F ' " + peerUrl + ",' | cut -d, -f1)\"";
+        return "\"$(" + memberListCommand() + " | grep -F " + ShellWords.quote(" " + peerUrl + ",")
+                + " | cut -d, -f1)\"";
     }
 
     /// The command that shows the leader. The v2 member list shows it, the v3 list does not.

@@ -1,5 +1,8 @@
 package dev.quorate.core.shell;
 
+import static dev.quorate.core.plan.HostShell.command;
+
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.core.cluster.hosts.HostFocus;
 import dev.quorate.core.cluster.pods.PodTemplate;
 import dev.quorate.core.plan.Action;
@@ -46,10 +49,10 @@ record PodCommands(
             // containerd ends the input when the output is closed, as by a shell whose last command redirects it.
             case Action.SendSnapshot(_, var file, var sha256, var data, var name) ->
                 List.of(inHelper(
-                                "cd " + data + "; cat >" + name + "; sync; echo \"" + sha256 + "  " + name
+                                command("cd", data) + "; cat >" + name + "; sync; echo \"" + sha256 + "  " + name
                                         + "\" | sha256sum -c",
                                 " -i")
-                        + " <" + (usesFunctions ? "\"$q_file\"" : ShellWords.quoteAlways(file)));
+                        + " <" + (usesFunctions ? ScriptLines.SNAPSHOT : ShellWords.quoteAlways(file)));
             case Action.RestoreData restore -> moveIntoPlace(restore);
             case Action.OnHost _ -> List.of();
         };
@@ -66,7 +69,7 @@ record PodCommands(
             case PodAction.LockVolume(_, var data, var isLocked) ->
                 changeVolume(data, isLocked ? "touch proxy" : UNLOCK);
             case PodAction.DiscardSnapshot(_, var restore) ->
-                changeVolume(restore.dataDirectory(), "rm -rf " + restore.stagingDirectory());
+                changeVolume(restore.dataDirectory(), command("rm -rf", restore.stagingDirectory()));
             case PodAction.HoldPod _, PodAction.HoldLostPod _ ->
                 List.of(kubectl("set image pod/" + pod.name() + " " + pod.container() + "=" + PodTemplate.HELD_IMAGE));
             case PodAction.RecreatePod _ -> afterUnlock(List.of(deletePod()));
@@ -90,9 +93,10 @@ record PodCommands(
 
     private List<String> moveIntoPlace(Action.RestoreData restore) {
         var staging = restore.stagingDirectory();
-        var moveWal = walDirectory.map(wal -> "mv " + staging + "/member/wal " + wal + "; ");
+        var moveWal = walDirectory.map(wal -> command("mv", staging + "/member/wal", wal) + "; ");
         return changeVolume(
-                restore.dataDirectory(), moveWal.orElse("") + "mv " + staging + "/member .; rmdir " + staging);
+                restore.dataDirectory(),
+                moveWal.orElse("") + command("mv", staging + "/member", ".") + command("; rmdir", staging));
     }
 
     private String listData() {
@@ -133,7 +137,7 @@ record PodCommands(
     }
 
     private List<String> changeVolume(String directory, String script) {
-        return List.of(inHelper("cd " + directory + "; " + script + "; sync", ""));
+        return List.of(inHelper(command("cd", directory) + "; " + script + "; sync", ""));
     }
 
     String inHelper(String script, String flags) {
@@ -148,6 +152,6 @@ record PodCommands(
     }
 
     private static String toJson(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        return TextNode.valueOf(text).toString();
     }
 }

@@ -61,7 +61,7 @@ public record PublishedPorts(Map<Address, Url> byMember) {
     /// `--cluster` dials what the members advertise. Behind the ports of one host, that may not work from outside.
     /// `members` are those at the time of the command.
     String replaceClusterFlag(String command, Arithmetic members) {
-        var called = EtcdctlCalls.findEndpointsIn(Stream.of(command));
+        var called = EtcdctlCommands.findEndpointsIn(Stream.of(command));
         var others = members.seats().stream()
                 .filter(Seat::healthy)
                 .flatMap(seat -> findEndpoint(seat).stream())

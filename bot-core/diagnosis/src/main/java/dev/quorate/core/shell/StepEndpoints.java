@@ -45,8 +45,11 @@ record StepEndpoints(Url via, List<Seat> seats, Function<Seat, Url> endpointOf) 
     /// Empty for a learner, which answers few calls, and none that needs a login. Also empty if it is
     /// not known where that voter answers.
     Optional<Url> findVoter(Predicate<Seat> which) {
+        return find(which.and(Seat::voter));
+    }
+
+    Optional<Url> find(Predicate<Seat> which) {
         return seats.stream()
-                .filter(Seat::voter)
                 .filter(which)
                 .findFirst()
                 .map(endpointOf)

@@ -6,9 +6,11 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.shell.SupposedHosts;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +64,7 @@ final class AdvicePlanner implements Planner {
 
     private boolean canPredictPlan(Runbook runbook, ClusterState seen) {
         // Without a login, a runbook answers with the commands to type. That is its plan, although it is a refusal.
-        var printsCommands = runbook.touchesMembers() && seen.hosts().stream().allMatch(PlanFactory::hasNoLogin);
+        var printsCommands = runbook.touchesMembers() && seen.hosts().stream().allMatch(SupposedHosts::hasNoLogin);
         var lacksFacts = reader.isEmpty()
                 && (runbook.details().contains(Detail.USAGE)
                         || runbook.details().contains(Detail.RENEWAL));
@@ -79,7 +81,14 @@ final class AdvicePlanner implements Planner {
                     Optional.empty(),
                     "nobody");
             var job = new PlanJob(runbook, ask, seen, readFacts(runbook, seen), Optional.empty(), Optional.empty());
-            return Optional.of(PlanPass.plan(PlanPass.ADVICE, job));
+            var planned = PlanPass.plan(PlanPass.ADVICE, job);
+            // Where the bot could do the work after a change on the host, the advice is that change alone.
+            return Optional.of(
+                    planned instanceof Refusal refusal && !ManualRepair.hasWayForBot(refusal)
+                            ? new ManualRepair(runbook, ask, job.seen())
+                                    .answer(refusal)
+                                    .orElse(refusal)
+                            : planned);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();

@@ -3,7 +3,6 @@ package dev.quorate.core.planning;
 import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.hosts.Distribution;
-import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Question;
@@ -43,10 +42,6 @@ public record PlanFactory(List<Runbook> runbooks, KeyWorkQueue keyWork) {
     /// A question that takes its time for a second sample also takes it for its advice.
     public Planner plannerForAnswer(ClusterReader cluster, Clock clock, Question question) {
         return plannerForAdvice(cluster, clock, question.samplesTwice() ? Purpose.Effort.FULL : Purpose.Effort.LIGHT);
-    }
-
-    static boolean hasNoLogin(HostView host) {
-        return host instanceof HostView.Unreached unreached && unreached.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
     }
 
     public Runbook findRunbook(ParsedCommand.PlanRequest planRequest) {

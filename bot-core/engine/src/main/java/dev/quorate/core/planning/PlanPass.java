@@ -4,6 +4,7 @@ import dev.quorate.core.detect.PlanClientAnnotator;
 import dev.quorate.core.detect.SharedHostGuard;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.core.shell.PublishedPorts;
 import java.util.EnumSet;
@@ -75,7 +76,10 @@ enum PlanPass {
     REASON,
 
     /// Adds remarks. Shows who has denied the same request. It compares titles, so it follows `NAMES`.
-    DENIALS;
+    DENIALS,
+
+    /// The only pass for a refusal. If the hosts are the obstacle, it adds the plan's script for a person.
+    MANUAL_REPAIR;
 
     static final Set<PlanPass> REQUEST = Set.of(values());
 
@@ -97,7 +101,11 @@ enum PlanPass {
                 planned = pass.apply(plan, job);
             }
         }
-        return planned;
+        return passes.contains(MANUAL_REPAIR) && planned instanceof Refusal refusal
+                ? new ManualRepair(job.runbook(), job.ask(), job.seen())
+                        .answer(refusal)
+                        .orElse(refusal)
+                : planned;
     }
 
     private Planned apply(Plan plan, PlanJob job) throws InterruptedException {
@@ -126,6 +134,7 @@ enum PlanPass {
             case APPROVERS -> job.request().requester().requireApprovers(plan);
             case REASON -> job.request().addMissingReason(plan, seen);
             case DENIALS -> job.request().addDenials(plan);
+            case MANUAL_REPAIR -> plan;
         };
     }
 }

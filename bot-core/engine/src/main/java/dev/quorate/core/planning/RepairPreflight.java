@@ -22,6 +22,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Trial;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.shell.SupposedHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk) {
         if (manager.isPresent()) {
             return new ManagedElsewhere(manager.get());
         }
-        if (seen.hosts().stream().anyMatch(PlanFactory::hasNoLogin)) {
+        if (seen.hosts().stream().anyMatch(SupposedHosts::hasNoLogin)) {
             return new NoLogin();
         }
         if (SlowBotDetector.missedAnyAnswer(seen)) {

@@ -22,7 +22,7 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.KeyWorkQueue;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
-import dev.quorate.core.shell.Commands;
+import dev.quorate.core.shell.SeenHostShell;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.watch.Watch;
 import java.io.IOException;
@@ -195,6 +195,6 @@ public record RequestPlanner(
         var bot = cluster.etcd()
                 .readVitals(endpoint, Set.of(), CREDENTIALS_DEADLINE)
                 .credentials();
-        return Commands.script(plan, StoredJson.digestOfNew(plan), seen, bot);
+        return new SeenHostShell(plan, seen, bot).writeScript(StoredJson.digestOfNew(plan));
     }
 }

@@ -6,8 +6,6 @@ import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.pod.PlanByHand;
-import dev.quorate.core.notice.DataLossText;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -21,7 +19,6 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.runner.PlanWalk;
 import java.util.List;
-import java.util.StringJoiner;
 
 /// Decides which requests for a StatefulSet go to their runbook. The others are refused with commands for a person.
 final class StatefulSetGuard {
@@ -94,25 +91,8 @@ final class StatefulSetGuard {
         var planned = ClusterIdGuard.refuseIfForeign(walked, seen);
         return planned instanceof Plan plan
                         && plan.actions(PodAction.class).findAny().isPresent()
-                ? refuse(seen, NO_ROLE, new PlanByHand(plan, seen).toRemedy(describeRisks(plan)))
+                ? refuse(seen, NO_ROLE, new PlanByHand(plan, seen).toRemedy(ManualRepair.describeRisks(plan)))
                 : planned;
-    }
-
-    /// Returns the warnings of the card, for a run that cannot commit the write-ahead log.
-    private static String describeRisks(Plan plan) {
-        var steps = plan.steps().stream()
-                .filter(step -> step.action().as(Action.CommitLog.class).isEmpty());
-        var remarks = plan.remarks().all().stream().filter(one -> one.kind() != Remark.Kind.KEEPS_ALL_WRITES);
-        var byHand = plan.withSteps(steps.toList()).withRemarks(new Remarks(remarks.toList()));
-
-        var words = new StringJoiner(" ");
-        new DataLossText(byHand).describePlanned().ifPresent(words::add);
-        if (byHand.steps().size() < plan.steps().size()) {
-            words.add("With the Role I would keep those, which no tool of etcd can do.");
-        }
-
-        byHand.remarks().all().stream().filter(Remark::isWarning).forEach(warning -> words.add(warning.words()));
-        return words.toString();
     }
 
     private static Refusal refuse(ClusterState seen, String why, Remedy remedy) {

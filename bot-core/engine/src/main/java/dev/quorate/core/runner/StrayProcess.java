@@ -1,5 +1,7 @@
 package dev.quorate.core.runner;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.data.WalIdentity;
@@ -72,10 +74,11 @@ record StrayProcess(Address host, String supervisor, Url endpoint) {
     }
 
     Remedy toRemedy() {
-        return Remedy.byHand("Find the process on " + host + " with `sudo ss -ltnp 'sport = :" + endpoint.port()
-                + "'`, and check that it uses the data directory of " + supervisor
-                + ". Ending it takes that member down,"
-                + " so check with `health` that the cluster can lose one. Then end it, and ask "
-                + BotCommand.diagnose(host) + ".");
+        return Remedy.byHand(
+                "Find the process on " + host + " with `" + command("sudo ss -ltnp", "sport = :" + endpoint.port())
+                        + "`, and check that it uses the data directory of " + supervisor
+                        + ". Ending it takes that member down,"
+                        + " so check with `health` that the cluster can lose one. Then end it, and ask "
+                        + BotCommand.diagnose(host) + ".");
     }
 }

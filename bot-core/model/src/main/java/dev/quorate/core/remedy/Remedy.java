@@ -23,7 +23,9 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
         /// They remove the obstacle, and the command is repeated.
         BEFORE_ASKING_AGAIN,
         /// They only point to the diagnosis, whose next step takes their place if there is one.
-        UNLESS_DIAGNOSED
+        UNLESS_DIAGNOSED,
+        /// They are the script of its plan. So the command is worth asking, although the bot does not run it.
+        RUN_ITS_PLAN
     }
 
     /// A cure as it is printed: prose with the commands of the chat in backticks, and then the lines for a shell.
@@ -106,6 +108,10 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
 
     public Remedy thenAskAgain() {
         return new Remedy(Use.BEFORE_ASKING_AGAIN, caution, cures, keepStopped);
+    }
+
+    public Remedy asScriptOfPlan() {
+        return new Remedy(Use.RUN_ITS_PLAN, caution, cures, keepStopped);
     }
 
     public Remedy withCaution(String words) {

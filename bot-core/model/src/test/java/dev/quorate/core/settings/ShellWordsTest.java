@@ -21,6 +21,14 @@ final class ShellWordsTest {
     }
 
     @Test
+    void a_variable_is_expanded_inside_and_outside_of_quotes() {
+        var command = "cp BLANK/a " + ShellWords.quote("it's BLANK") + " BLANK";
+
+        assertThat(ShellWords.replaceByVariable(command, "BLANK", "$DATA"))
+                .isEqualTo("cp \"$DATA\"/a 'it'\\''s '\"$DATA\"'' \"$DATA\"");
+    }
+
+    @Test
     void a_single_quote_does_not_end_the_word() {
         assertThat(ShellWords.quote("it's")).isEqualTo("'it'\\''s'");
     }

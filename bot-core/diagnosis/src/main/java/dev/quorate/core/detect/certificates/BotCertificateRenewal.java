@@ -51,8 +51,10 @@ public final class BotCertificateRenewal {
                 .filter(key -> key.matches(PLAIN_PATH))
                 .flatMap(key -> files.findCaFile(Use.CLIENT)
                         .filter(ca -> ca.matches(PLAIN_PATH))
-                        .map(ca -> "ssh " + host.address() + " \"sudo bash -c 'openssl x509 -req -days 365 -CA " + ca
-                                + " -CAkey " + key + " -set_serial " + seen.at().toEpochMilli()
-                                + " -extfile <(echo extendedKeyUsage=clientAuth)'\""));
+                        .map(ca -> "ssh " + host.address() + " \"sudo bash -c "
+                                + ShellWords.quote("openssl x509 -req -days 365 -CA " + ca + " -CAkey " + key
+                                        + " -set_serial " + seen.at().toEpochMilli()
+                                        + " -extfile <(echo extendedKeyUsage=clientAuth)")
+                                + "\""));
     }
 }

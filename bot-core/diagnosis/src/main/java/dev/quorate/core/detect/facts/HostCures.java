@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.facts;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.assessment.safety.StartRequest;
 import dev.quorate.core.assessment.safety.StartSafety;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Words the cures that several causes on a host share, for the way that etcd is installed there.
@@ -53,12 +56,15 @@ public record HostCures(ObservedHost host) {
         return dropInCommands(unit, name, List.of("[Service]", setting));
     }
 
-    /// Returns the commands that write a drop-in with these lines, none of which may have a quote or a percent sign.
+    /// Returns the commands that write a drop-in with these lines.
     public static String[] dropInCommands(UnitFacts unit, String name, List<String> lines) {
         var directory = "/etc/systemd/system/" + unit.name() + ".d";
+        var format = lines.stream()
+                .map(line -> line.replace("\\", "\\\\").replace("%", "%%") + "\\n")
+                .collect(Collectors.joining());
         return new String[] {
-            "mkdir -p " + directory,
-            "printf '" + String.join("\\n", lines) + "\\n' > " + directory + "/zz-" + name + ".conf",
+            command("mkdir -p", directory),
+            command("printf", format) + command(" >", directory + "/zz-" + name + ".conf"),
             "systemctl daemon-reload"
         };
     }

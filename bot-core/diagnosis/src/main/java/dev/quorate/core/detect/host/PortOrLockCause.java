@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.host;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.logs.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
@@ -51,7 +53,7 @@ public final class PortOrLockCause implements HostCause {
     private static List<Cure> adviseStop(ObservedHost host, String port) {
         var show = findPortHolder(host, port)
                 .map(found -> "systemctl status " + found.pid())
-                .orElse("ss -ltnp 'sport = :" + port + "'");
+                .orElse(command("ss -ltnp", "sport = :" + port));
         return new HostCures(host).repairByHand("see what that process is, and stop it if you do not need it", show);
     }
 

@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.load;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
@@ -230,7 +232,8 @@ public final class HeavyClientDetector implements Detector {
     }
 
     private static String socketListCommand(ObservedMember member, String flag) {
-        return ("ss -tn " + flag).strip() + " state established '( sport = :"
-                + member.view().endpoint().port() + " )'";
+        return command(
+                ("ss -tn " + flag).strip() + " state established",
+                "( sport = :" + member.view().endpoint().port() + " )");
     }
 }

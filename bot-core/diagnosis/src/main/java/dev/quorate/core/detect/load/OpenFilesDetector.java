@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.load;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.hosts.HostExam;
 import dev.quorate.core.cluster.logs.LogPattern;
@@ -70,8 +72,8 @@ public final class OpenFilesDetector implements Detector {
         return List.of(
                 new Cure.ByHand(
                         "On " + host + ", count the connections of each client, and restart one that leaks them.",
-                        "ss -Htn state established '( sport = :" + port
-                                + " )' | awk '{ sub(/:[0-9]+$/, \"\", $4); print $4 }' | sort | uniq -c | sort"
+                        command("ss -Htn state established", "( sport = :" + port + " )")
+                                + " | awk '{ sub(/:[0-9]+$/, \"\", $4); print $4 }' | sort | uniq -c | sort"
                                 + " -rn | head"),
                 new Cure.ByHand("If they are all needed, raise " + limit + ", and restart one member at a time."));
     }

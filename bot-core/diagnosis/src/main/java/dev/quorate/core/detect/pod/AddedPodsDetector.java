@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.pod;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.pods.PodTemplate;
@@ -75,7 +77,7 @@ public final class AddedPodsDetector implements Detector {
             script.defineEtcdctl(pod)
                     .add("q_list=$(q_etcdctl member list)")
                     .require(
-                            "! grep -qE '//(" + String.join("|", added) + ")[.:]' <<<\"$q_list\"",
+                            command("! grep -qE", "//(" + String.join("|", added) + ")[.:]") + " <<<\"$q_list\"",
                             "A new pod has become a member. Nothing was changed. Ask diagnose again.");
         }
         added.forEach(name -> script.add(readImage(name, pod) + "; [ -z \"$q_image\" ] || q_kubectl set image pod/"

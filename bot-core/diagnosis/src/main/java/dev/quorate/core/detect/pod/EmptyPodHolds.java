@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.pod;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.assessment.health.Copy;
@@ -163,6 +165,7 @@ public record EmptyPodHolds(ClusterState seen) {
         var hold = set.kubectl(
                 "set image pod/" + pod.name() + " " + pod.template().container() + "=" + PodTemplate.HELD_IMAGE);
         return "for i in $(seq " + WAIT_SECONDS + "); do " + isNext + " && " + hold + " && break; sleep 1; [ $i -lt "
-                + WAIT_SECONDS + " ] || { echo '" + pod.name() + " is NOT held. Ask diagnose again.'; exit 1; }; done";
+                + WAIT_SECONDS + command(" ] || { echo", pod.name() + " is NOT held. Ask diagnose again.")
+                + "; exit 1; }; done";
     }
 }

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.pods.StatefulSetFacts;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.PodWork;
 import dev.quorate.core.settings.ShellWords;
+import dev.quorate.core.shell.PlanScript;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,9 +45,9 @@ final class KubectlScript {
     /// at another cluster, with the same names and even the same member ids.
     KubectlScript requireSame(ObservedPod other) {
         var otherwise = "This is another pod or cluster. Check your context, and ask diagnose again.";
-        return addOnce(
-                "q_uid=$(q_kubectl get pod " + other.name() + " --ignore-not-found -o 'jsonpath={.metadata.uid}');"
-                        + " [ \"${q_uid:-none}\" = " + uid(other) + " ] || { echo '" + otherwise + "'; exit 1; }");
+        return addOnce("q_uid=$(q_kubectl get pod " + other.name()
+                + " --ignore-not-found -o 'jsonpath={.metadata.uid}');" + " [ \"${q_uid:-none}\" = " + uid(other)
+                + " ] || { echo " + ShellWords.quote(otherwise) + "; exit 1; }");
     }
 
     /// Ends the script with these sentences unless the test succeeds.
@@ -140,19 +141,25 @@ final class KubectlScript {
         return "patch service " + set.service() + " -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'";
     }
 
-    private static String uid(ObservedPod pod) {
+    static String uid(ObservedPod pod) {
         return pod.facts().status().map(PodFacts.Status::uid).orElse("none");
     }
 
     /// Defines `q_etcdctl`, which runs etcdctl in a healthy pod, and tries its rights.
     KubectlScript defineEtcdctl(ObservedPod via) {
-        return askPassword(via)
-                .defineEtcdctl("q_etcdctl", via, via.template().container())
-                .add("q_etcdctl user list >/dev/null");
+        var user = findUser(via).map(ShellWords::quote);
+        user.ifPresent(name -> add("printf " + ShellWords.quote("Password of the etcd user %s: ") + " " + name
+                + "; read -rs password; echo"));
+        // Without the braces, the mask would take the variable for a password, and hide it.
+        var login = user.map(name -> " --user=" + name + ":\"${password}\"").orElse("");
+        return add(
+                "q_etcdctl() { q_kubectl exec " + via.name() + " -c "
+                        + via.template().container() + " -- etcdctl" + toFlags(via) + login + " \"$@\"; }",
+                "q_etcdctl user list >/dev/null");
     }
 
-    /// The function uses that pod's endpoint and files. etcdctl refuses a flag whose variable is set too.
-    KubectlScript defineEtcdctl(String function, ObservedPod via, String container) {
+    /// Returns the flags for that pod's endpoint and files. etcdctl refuses a flag whose variable is set too.
+    static String toFlags(ObservedPod via) {
         var template = via.template();
         var flags = new LinkedHashMap<String, String>();
         var endpoint = findEndpoint(via);
@@ -165,27 +172,15 @@ final class KubectlScript {
             template.setting("ETCD_CERT_FILE").ifPresent(file -> flags.put("cert", ShellWords.quote(file)));
             template.setting("ETCD_KEY_FILE").ifPresent(file -> flags.put("key", ShellWords.quote(file)));
         }
-        // Without the braces, the mask would take the variable for a password, and hide it.
-        findUser(via).map(ShellWords::quote).ifPresent(user -> flags.put("user", user + ":\"${password}\""));
-        var words = flags.entrySet().stream()
+        return flags.entrySet().stream()
                 .filter(flag -> !template.environment()
                         .containsKey("ETCDCTL_" + flag.getKey().toUpperCase(Locale.ROOT)))
                 .map(flag -> " --" + flag.getKey() + "=" + flag.getValue())
                 .collect(Collectors.joining());
-        return add(function + "() { q_kubectl exec " + via.name() + " -c " + container + " -- etcdctl" + words
-                + " \"$@\"; }");
-    }
-
-    KubectlScript askPassword(ObservedPod via) {
-        findUser(via)
-                .map(ShellWords::quote)
-                .ifPresent(
-                        user -> add("printf 'Password of the etcd user %s: ' " + user + "; read -rs password; echo"));
-        return this;
     }
 
     /// A pod that is no member may have no known endpoint. It is then like that of the others.
-    private static Url findEndpoint(ObservedPod pod) {
+    static Url findEndpoint(ObservedPod pod) {
         var like = pod.seen().endpoints().getFirst().endpoint();
         return pod.host()
                 .endpoints()
@@ -194,11 +189,9 @@ final class KubectlScript {
                 .orElseGet(() -> new Url(like.scheme(), pod.host().address().value(), like.port()));
     }
 
-    /// The bot's own login shows that etcd asks for one.
-    private static Optional<String> findUser(ObservedPod via) {
-        return via.seen().exam().endpoints().values().stream()
-                .flatMap(vitals -> vitals.credentials().user().stream())
-                .findFirst()
+    /// A container that has a login of its own needs none.
+    static Optional<String> findUser(ObservedPod via) {
+        return PlanScript.findUser(via.seen())
                 .filter(_ -> !via.template().environment().containsKey("ETCDCTL_USER"));
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
@@ -15,6 +16,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.PodWork;
 import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.shell.PlanScript;
 import dev.quorate.core.text.Amounts;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +50,25 @@ public record PlanByHand(Plan plan, ClusterState seen) {
             return Remedy.diagnose();
         }
         return findObstacle().orElseGet(() -> {
-            var commands = new PlanScript(plan, via.get()).write(findSnapshot()).toCure(PodWork.RUN_PLAN, describe());
+            var lines = PlanScript.write(
+                    plan,
+                    StoredJson.digestOfNew(plan),
+                    seen,
+                    new PodShell(plan, seen),
+                    KubectlScript.findUser(via.get()));
+            if (lines.isEmpty()) {
+                return adviseRole("no common tool can do a step of the plan");
+            }
+            var first = plan.actions(PodAction.class).findFirst().orElseThrow().pod();
+            var commands = PodWork.RUN_PLAN.on(List.of(first.name())).advise(describe(), lines.get());
             // The plan takes an unread hook for harmless. That matters if a rebuild stops a quorum.
             var remedy = listPods()
                     .filter(pod -> findSeed().isPresent() && pod.host().isUp())
                     .findFirst()
                     .map(pod -> new PreStopHook(pod).readBefore(commands))
                     .orElseGet(() -> Remedy.of(List.of(commands)));
-            return remedy.withCaution((caution + " " + remedy.caution()).strip());
+            return remedy.withCaution((caution + " " + remedy.caution()).strip())
+                    .asScriptOfPlan();
         });
     }
 
@@ -76,10 +89,12 @@ public record PlanByHand(Plan plan, ClusterState seen) {
             return Optional.of(Remedy.of(
                     PodWork.LOOK.advise("Ask " + request + ". I then prepare the file, and print the commands.")));
         }
-        return findMisfit()
-                .map(why -> Remedy.of(PodWork.CONFIGURE_BOT.advise(
-                                "I have no safe commands, because " + why + ". Apply that Role."))
-                        .thenAskAgain());
+        return findMisfit().map(PlanByHand::adviseRole);
+    }
+
+    private static Remedy adviseRole(String why) {
+        return Remedy.of(PodWork.CONFIGURE_BOT.advise("I have no safe commands, because " + why + ". Apply that Role."))
+                .thenAskAgain();
     }
 
     private Optional<String> findMisfit() {
@@ -122,9 +137,10 @@ public record PlanByHand(Plan plan, ClusterState seen) {
             words.add("The cluster gets a new id, so ask " + BotCommand.DIAGNOSE + " afterwards.");
         }
         plan.remarks().forAfterwards().map(Remark::words).forEach(words::add);
-        words.add("They need jq. If they fail, delete no pod, and ask " + BotCommand.DIAGNOSE + ".");
-        return words.add("No second person approves them, so show them to somebody first.")
-                .toString();
+        words.add("They need jq. If they fail, delete no pod. Paste them again to continue, or ask "
+                + BotCommand.DIAGNOSE + ".");
+        words.add("No second person approves them, so show them to somebody first.");
+        return words.add("Paste all of these lines into bash or zsh at once:").toString();
     }
 
     /// Returns the first member of a cluster that is rebuilt.

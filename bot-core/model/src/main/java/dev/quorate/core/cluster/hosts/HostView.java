@@ -188,6 +188,9 @@ public sealed interface HostView {
             implements SettingSource, HostViewUnitFactsBuilder.With {
         public static final long DEFAULT_QUOTA = 2L << 30;
 
+        /// The load state of a unit that nobody has seen. It stands for whatever runs etcd, in a plan for a person.
+        public static final String SUPPOSED = "supposed";
+
         public UnitFacts {
             settingsFiles = List.copyOf(settingsFiles);
             dropIns = List.copyOf(dropIns);
@@ -208,6 +211,10 @@ public sealed interface HostView {
 
         public boolean masked() {
             return loadState.equals("masked");
+        }
+
+        public boolean isSupposed() {
+            return loadState.equals(SUPPOSED);
         }
 
         public boolean crashLoops() {

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster.hosts;
 
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.settings.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -85,10 +86,11 @@ public record StartLock(Address host, String unit, Reason reason) {
 
     /// Only a variable stands in double quotes, because an interactive shell would expand a `!` there.
     private String quote(String line) {
-        return "'" + (unit.startsWith("$") ? line.replace(unit, "'\"" + unit + "\"'") : line) + "'";
+        var word = ShellWords.quoteAlways(line);
+        return unit.startsWith("$") ? ShellWords.replaceByVariable(word, unit, unit) : word;
     }
 
-    /// `systemctl status` begins with the description. No line has an apostrophe, so a shell can quote it.
+    /// `systemctl status` begins with the description.
     private List<String> lines() {
         var why = "etcd is locked by Quorate, because " + describeReason() + ". To lift the lock, ask Quorate to "
                 + nextCommand().typed() + ". By hand: delete " + FILE_NAME + " and run " + UnitCommands.RELOAD;

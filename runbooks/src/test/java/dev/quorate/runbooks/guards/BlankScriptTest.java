@@ -1,0 +1,203 @@
+package dev.quorate.runbooks.guards;
+
+import static dev.quorate.runbooks.guards.ManualRepairTest.RECOVER;
+import static dev.quorate.runbooks.guards.ManualRepairTest.REPLACE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.testing.Await;
+import dev.quorate.runbooks.care.RestartMember;
+import dev.quorate.runbooks.recover.RecoverCluster;
+import dev.quorate.runbooks.replace.ReplaceMember;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Pastes a script with blanks as a terminal prints it. Each host is a folder, and its programs only log their calls.
+@Tag("programs")
+final class BlankScriptTest {
+
+    /// A database is a file with its revision. The first call that adds a member fails, which ends the script.
+    private static final String TOOL = """
+        #!/bin/bash
+        echo "${0##*/} $*" >>~/calls
+        case $* in
+          'snapshot status'*) sed -n 's/^[0-9]/"Revision" : &/p' "$3" ;;
+          *'endpoint status'*) echo '"Revision" : 41' ;;
+          *'timeout=2s endpoint health'*) test -e ~/quorum ;;
+          *'endpoint health'*) sed 's/$/ is healthy/' ~/healthy ;;
+          *'member add'*) exit 1 ;;
+        esac
+        """;
+
+    /// Runs the command here, and not in root's home.
+    private static final String SSH = """
+        #!/bin/bash
+        sed "s#cd /root#cd#" | bash -s
+        """;
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void installTools() throws IOException {
+        install("ssh", SSH);
+        install("etcdctl", TOOL);
+        install("etcdutl", TOOL);
+        store(1, "41");
+        Files.writeString(home.resolve("healthy"), "a\nb\n");
+        Files.createDirectories(home.resolve("2"));
+        Files.createDirectories(home.resolve("3"));
+    }
+
+    @Test
+    void a_person_stops_what_the_script_cannot_and_the_old_data_is_kept() throws Exception {
+        store(2, "40");
+
+        assertThat(paste(replacement(), "other", "yes"))
+                .containsSubsequence("On 10.0.1.2, stop etcd", "10.0.1.2 has 40", "STOPPED in step 5.", "alive");
+        assertThat(home.resolve("calls")).content().contains("member remove");
+        assertThat(home.resolve("2/member")).doesNotExist();
+        assertThat(home.resolve("2/member.quorate-20261122T021140Z/snap/db")).hasContent("40");
+    }
+
+    @Test
+    void a_member_with_newer_data_is_removed_only_if_the_loss_is_accepted() throws Exception {
+        store(2, "42");
+
+        assertThat(paste(replacement(), "other", "yes", "yes")).contains("revision 42", "No data was changed");
+        assertThat(home.resolve("calls")).content().doesNotContain("member remove");
+        assertThat(home.resolve("2/member/snap/db")).hasContent("42");
+
+        assertThat(paste(replacement(), "other", "lose")).contains("STOPPED in step 5.");
+    }
+
+    @Test
+    void a_recovery_changes_no_data_if_another_disk_is_newer_or_unreadable() throws Exception {
+        store(3, "damaged");
+
+        assertThat(paste(recovery(), "other", "yes", "yes", "yes", "stop"))
+                .contains("10.0.1.2 has 0", "10.0.1.3 (revision unknown)", "No data was changed")
+                .doesNotContain("force-new-cluster");
+        try (var entries = Files.list(home.resolve("1"))) {
+            assertThat(entries).hasSize(1);
+        }
+    }
+
+    @Test
+    void wrong_blanks_end_the_script_before_its_first_step() throws Exception {
+        assertThat(paste(replacement(), "")).contains("Fill in RUNS_AS", "STOPPED before step 1.");
+
+        Files.createDirectories(home.resolve("2/default.etcd/member"));
+        assertThat(paste(replacement(), "other")).contains("DATA must be the directory", "STOPPED before step 1.");
+
+        Files.delete(home.resolve("2/default.etcd/member"));
+        Files.delete(home.resolve("1/member/wal"));
+        assertThat(paste(replacement(), "other")).contains("--wal-dir", "STOPPED before step 1.");
+        assertThat(home.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void the_data_of_an_etcd_that_still_runs_is_not_moved() throws Exception {
+        store(2, "40");
+        // etcd holds this lock for as long as it runs.
+        var script = replacement()
+                .replace("  bash /dev/fd/3", "  flock " + home.resolve("2/member/snap/db") + " bash /dev/fd/3")
+                .replace("step 2 120", "step 2 0");
+
+        assertThat(paste(script, "other", "yes")).contains("An etcd still uses", "STOPPED in step 2.");
+        assertThat(home.resolve("2/member/snap/db")).exists();
+    }
+
+    @Test
+    void a_second_paste_starts_no_lone_member_if_another_has_run_meanwhile() throws Exception {
+        store(2, "40");
+        assertThat(paste(recovery(), "other", "yes", "yes", "yes", "yes", "no"))
+                .contains("STOPPED in step 6.", "removes all other members");
+        store(2, "900");
+
+        assertThat(paste(recovery(), "other", "yes"))
+                .contains("etcd has run on 10.0.1.2", "STOPPED in step 6.")
+                .doesNotContain("start etcd.");
+    }
+
+    @Test
+    void a_paste_without_the_progress_does_not_overwrite_the_copy() throws Exception {
+        assertThat(paste(recovery(), "other", "yes", "yes", "yes")).contains("STOPPED in step 5.");
+        try (var progress = Files.newDirectoryStream(home, ".quorate-plan-*")) {
+            for (var file : progress) {
+                Files.delete(file);
+            }
+        }
+
+        assertThat(paste(recovery(), "other", "yes")).contains("has run before", "STOPPED before step 1.");
+    }
+
+    @Test
+    void a_recovery_stops_nothing_if_the_quorum_has_come_back() throws Exception {
+        Files.createFile(home.resolve("quorum"));
+
+        assertThat(paste(recovery(), "other", "yes")).contains("serves again", "STOPPED before step 1.");
+    }
+
+    @Test
+    void a_second_paste_stops_no_voter_if_another_has_failed_meanwhile() throws Exception {
+        store(2, "41");
+        store(3, "41");
+        Files.writeString(home.resolve("healthy"), "a\nb\nc\n");
+        var script = ManualRepairTest.said(new RestartMember(), "restart member 10.0.1.3", Scene.of(3))
+                .replaceAll("(?m)^(  step \\d+) \\d+", "$1 0")
+                .replaceAll("(?m)^  await lacks.*", "");
+        assertThat(paste(script, "other", "no")).contains("On 10.0.1.3, stop etcd");
+        Files.writeString(home.resolve("healthy"), "a\nc\n");
+
+        assertThat(paste(script, "other", "yes")).contains("in vain").doesNotContain("stop etcd");
+    }
+
+    @Test
+    void no_script_begins_beside_the_temporary_settings_of_an_earlier_one() throws Exception {
+        install("docker", "#!/bin/bash\ncase $* in *AutoRemove*) echo false ;; *Mounts*) echo ~ ;; esac\n");
+
+        assertThat(paste(replacement(), "docker SERVICE=etcd"))
+                .contains("left temporary settings", "docker rm -f etcd-once", "STOPPED before step 1.");
+    }
+
+    private static String recovery() {
+        return ManualRepairTest.said(new RecoverCluster(), RECOVER, ManualRepairTest.loneSurvivor());
+    }
+
+    private static String replacement() {
+        return ManualRepairTest.said(new ReplaceMember(), REPLACE, Scene.of(3).silent(2));
+    }
+
+    private void store(int host, String revision) throws IOException {
+        var member = home.resolve(host + "/member");
+        Files.writeString(Files.createDirectories(member.resolve("snap")).resolve("db"), revision);
+        Files.createDirectories(member.resolve("wal"));
+    }
+
+    private void install(String name, String text) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(home.resolve(name), text), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private String paste(String answer, String kind, String... typed) throws IOException, InterruptedException {
+        var script = answer.substring(answer.indexOf("the same shell:\n") + "the same shell:\n".length());
+        var blanks = "export RUNS_AS=" + kind + " DATA_1=~/1 DATA_2=~/2 DATA_3=~/3\n";
+        var builder = new ProcessBuilder("bash", "-c", blanks + script + "\necho alive")
+                .redirectInput(Files.writeString(home.resolve("typed"), "\n" + String.join("\n", typed) + "\n")
+                        .toFile())
+                .redirectErrorStream(true);
+        builder.environment().put("HOME", home.toString());
+        builder.environment().put("PATH", home + ":/usr/bin:/bin");
+        var process = builder.start();
+        assertThat(process.waitFor(Await.DEADLINE)).isTrue();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+}
