@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -34,7 +33,7 @@ final class ByHandLabTest {
 
     /// As Rancher's installer does it: Docker itself restarts the container, and there is no unit.
     private static final String RUN_CONTAINER = """
-        docker rm -f etcd; rm -rf /var/lib/etcd; address=10.0.1.HOST
+        address=10.0.1.HOST
         docker run -d --name etcd --restart always --net host -v /var/lib/etcd:/data -v /etc/ssl/etcd:/ssl \
         localhost/etcd:v3.5.36 /usr/bin/etcd --name=nodeHOST --data-dir=/data --listen-client-urls=https://0.0.0.0:2379 \
         --listen-peer-urls=https://0.0.0.0:2380 --advertise-client-urls=https://$address:2379 \
@@ -88,17 +87,22 @@ final class ByHandLabTest {
 
     @Test
     void a_container_that_docker_restarts_is_replaced_and_recovered() throws Exception {
-        Lab.boot(3, List.of("--flavor", "docker", "--tls", "--static", "--etcd", "3.5.36"));
+        AdviceLabTest.boot("--flavor", "docker", "--tls", "--static", "--etcd", "3.5.36");
         for (var host = 1; host <= 3; host++) {
-            types(host, "systemctl disable --now store; rm /etc/systemd/system/store.service; systemctl daemon-reload");
+            types(
+                    host,
+                    "systemctl disable --now store; rm /etc/systemd/system/store.service; systemctl daemon-reload;"
+                            + " docker ps -aq | xargs -r docker rm -f");
         }
         for (var host = 1; host <= 3; host++) {
             runContainer(host);
         }
         try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "3 of 3 members");
-            Lab.put("story", "written before");
-            replaceAndRecover(bot, CERTIFICATES, ByHandLabTest::runContainer);
+            replaceAndRecover(bot, CERTIFICATES, host -> {
+                types(host, "docker rm -f etcd; rm -r /var/lib/etcd");
+                runContainer(host);
+            });
             for (var host = 1; host <= 3; host++) {
                 assertThat(types(host, "docker ps -a --format '{{.Names}} {{.State}}'")
                                 .strip())

@@ -42,7 +42,7 @@ final class PlantedPodSecretsTest {
         assertThat(cluster.observe().toString()).contains("tiramisuwallet", "tiramisusite");
 
         assertThat(show(new Notice.Reported(cluster.ask("diagnose", Optional.empty()))))
-                .contains("kubectl")
+                .contains(REPLACE)
                 .doesNotContain(PLANTED);
         assertThat(show(new Notice.Refused((Refusal) cluster.plan(REPLACE))))
                 .contains("kubectl")

@@ -236,7 +236,7 @@ final class PodCausesTest {
         });
         cluster.etcd.silence(Silence.REFUSED, MIDDLE);
 
-        assertThat(cluster.diagnose().script()).contains("member add etcd-1 --learner");
+        assertThat(cluster.diagnose().script()).contains("member add --learner NEW --peer-urls=https://etcd-1.");
     }
 
     @Test

@@ -113,7 +113,7 @@ final class PodChartsTest {
         var held = PodRepairsTest.hold("healthy")
                 .useBitnami()
                 .editPod(MIDDLE, pod -> pod.withObject("/spec/containers/0").put("image", PodTemplate.HELD_IMAGE));
-        assertThat(held.refuse(REPLACE).script()).contains("member add etcd-1");
+        assertThat(held.refuse(REPLACE).script()).contains("member add --learner NEW --peer-urls=https://etcd-1.");
         assertThat(held.allowRepairs().plan(REPLACE)).isInstanceOf(Plan.class);
     }
 

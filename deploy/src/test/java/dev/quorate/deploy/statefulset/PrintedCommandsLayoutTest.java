@@ -20,20 +20,31 @@ final class PrintedCommandsLayoutTest {
     private static final int SMALLEST_MESSAGE = 500;
     private static final int LARGEST_MESSAGE = 8000;
 
-    private final RecordedCluster cluster = new RecordedCluster("damaged");
-
     @Test
     void showsTheCommandsOfADiagnosisWholeOrOnlyInTheFile() {
-        var report = cluster.ask("diagnose", Optional.empty());
+        var report = new RecordedCluster("stuck-rollout").ask("diagnose", Optional.empty());
 
         assertWholeAtEverySize(new Notice.Reported(report), Answer.of(report).shell());
     }
 
     @Test
     void showsTheCommandsOfARefusalWholeOrOnlyInTheFile() {
-        var refusal = (Refusal) cluster.plan("replace member etcd-1");
+        var refusal = (Refusal) new RecordedCluster("healthy").plan("restart member etcd-1");
 
         assertWholeAtEverySize(new Notice.Refused(refusal), Answer.of(refusal).shell());
+    }
+
+    @Test
+    void attachesTheScriptOfAPlanWholeAndDoesNotIndentItsLastLine() {
+        var refusal = (Refusal) new RecordedCluster("damaged").plan("replace member etcd-1");
+        var limits = new MessageSizeLimits(LARGEST_MESSAGE, LARGEST_MESSAGE / 3, LARGEST_MESSAGE);
+        var file = NoticeLayout.of(new Notice.Refused(refusal), limits)
+                .file()
+                .orElseThrow()
+                .text();
+
+        assertThat(file.replace("\n  ", "\n")).contains(Answer.of(refusal).script());
+        assertThat(file).containsPattern("\nEND_OF_PLAN_\\w+\n");
     }
 
     private static void assertWholeAtEverySize(Notice notice, List<String> commands) {

@@ -208,7 +208,7 @@ public final class Scene {
 
     /// The first member has shown this command line.
     public Scene launched(Launch.Kind kind) {
-        var vitals = Vitals.NONE.withLaunch(Optional.of(new Launch(kind, Optional.empty(), false)));
+        var vitals = Vitals.NONE.withLaunch(Optional.of(new Launch(kind, Optional.empty())));
         exam = exam.withEndpoints(Map.of(client(1), vitals));
         return this;
     }

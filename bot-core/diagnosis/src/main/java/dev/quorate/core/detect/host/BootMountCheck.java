@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.host;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.cluster.hosts.BootFacts;
 import dev.quorate.core.cluster.hosts.MountAtBoot;
 import dev.quorate.core.cluster.hosts.MountAtBoot.Outcome;
@@ -111,7 +113,7 @@ public record BootMountCheck(ObservedHost host, BootFacts.Mount mount) {
         var on = "On " + host.address() + ", ";
         var file = ShellWords.quote(entry.file());
         if (entry.outcome() == Outcome.MASKED) {
-            return List.of(new Cure.ByHand(on + "remove the mask.", "rm " + file, "systemctl daemon-reload"));
+            return List.of(new Cure.ByHand(on + "remove the mask.", command("rm", file), "systemctl daemon-reload"));
         }
         if (entry.outcome() == Outcome.NOT_WANTED && !entry.isInFstab()) {
             // Unlike `enable`, this works without an [Install] section. It is also right for a network file system.

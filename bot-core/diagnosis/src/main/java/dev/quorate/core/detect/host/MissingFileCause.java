@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.host;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.cluster.hosts.HostLookups;
 import dev.quorate.core.cluster.hosts.HostView.DataDirectory;
 import dev.quorate.core.cluster.hosts.TlsFiles;
@@ -180,7 +182,8 @@ public final class MissingFileCause implements HostCause {
         var allow = "let the user " + host.etcdUser()
                 + " read that file, and check that it may enter each directory above it";
         return host.lookups().allowsPath(path)
-                ? cures.repairByHand("check what SELinux, AppArmor and the unit's sandbox allow", "ls -lZ " + path)
+                ? cures.repairByHand(
+                        "check what SELinux, AppArmor and the unit's sandbox allow", command("ls -lZ", path))
                 : cures.repairByHand(allow, "setfacl -m u:" + host.etcdUser() + ":r " + path, "namei -l " + path);
     }
 
@@ -231,8 +234,8 @@ public final class MissingFileCause implements HostCause {
                         FILE_UNREADABLE,
                         "it was denied access to " + path,
                         check,
-                        "namei -l " + path + "/member/snap/db",
-                        "ls -ldZ " + path));
+                        command("namei -l", path + "/member/snap/db"),
+                        command("ls -ldZ", path)));
     }
 
     private static Optional<Finding> detectBadProgram(ObservedHost host) {
@@ -256,7 +259,7 @@ public final class MissingFileCause implements HostCause {
                         CANNOT_RUN_PROGRAM,
                         line -> "systemd cannot run " + line.group(2) + " (step " + line.group(1) + ")",
                         line -> cures.repairByHand(
-                                "install that program, or make it executable", "ls -lL " + line.group(2))))
+                                "install that program, or make it executable", command("ls -lL", line.group(2)))))
                 .or(() -> errors.findBadSetting(
                         NO_IMAGE_LINE,
                         CANNOT_RUN_PROGRAM,

@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.host;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.assessment.health.RestoredData;
 import dev.quorate.core.cluster.hosts.HostView.DataDirectory;
 import dev.quorate.core.cluster.logs.LogPattern;
@@ -69,7 +71,7 @@ public final class WrongOwnerCause implements HostCause {
             return finding.meaning("A wrong owner is no reason to replace the member.")
                     .curedBy(new Cure.Command(words, BotCommand.fixOwner(at)));
         }
-        var chown = "chown -R " + user + ": " + data.path();
+        var chown = command("chown -R", user + ":", data.path());
         return finding.curedBy(new HostCures(host).repairByHand("change the owner of the directory to " + user, chown));
     }
 

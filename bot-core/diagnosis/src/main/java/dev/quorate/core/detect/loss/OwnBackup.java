@@ -1,5 +1,7 @@
 package dev.quorate.core.detect.loss;
 
+import static dev.quorate.core.plan.HostShell.command;
+
 import dev.quorate.core.assessment.backups.V2Backups;
 import dev.quorate.core.assessment.hosts.StopAdvice;
 import dev.quorate.core.cluster.ClusterState;
@@ -47,7 +49,7 @@ public final class OwnBackup {
         if (seen.data(host).filter(HostView.DataDirectory::hasMember).isPresent()) {
             lines.add(focus.moveAside(DataMove.findFreeLabel("before-backup", host, seen)));
         }
-        lines.add("cp -anT " + newest.path() + "/member " + focus.dataDirectory() + "/member");
+        lines.add(command("cp -anT", newest.path() + "/member", focus.dataDirectory() + "/member"));
         var why = (lead + " My newest backup is " + newest.words() + ", from " + Utc.day(newest.at()) + ".").strip();
         var cures = new ArrayList<>(new StopAdvice(host, seen)
                 .before(why, "copy the backup into place, but do not start etcd. This deletes nothing.", lines));

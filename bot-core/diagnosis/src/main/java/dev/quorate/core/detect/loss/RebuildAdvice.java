@@ -27,6 +27,7 @@ import dev.quorate.core.detect.survey.Location;
 import dev.quorate.core.detect.survey.RebuildCommands;
 import dev.quorate.core.detect.survey.Survey;
 import dev.quorate.core.detect.survey.WayOut;
+import dev.quorate.core.plan.HostShell;
 import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.PodWork;
@@ -311,7 +312,7 @@ public record RebuildAdvice(Survey survey, boolean mayAsk) {
             return List.of();
         }
         var path = seen().data(host).orElseThrow().path();
-        var copy = List.of("cp -n " + path + "/member/snap/db " + path + "/db.salvaged");
+        var copy = List.of(HostShell.command("cp -n", path + "/member/snap/db", path + "/db.salvaged"));
         var inPod = new StopAdvice(host, seen()).inHelper(copy);
         return List.of(new Cure.ByHand(
                 "The database on " + host + " can still be read, and is newer than any snapshot: it is at revision "

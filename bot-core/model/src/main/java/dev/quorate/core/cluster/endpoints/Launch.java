@@ -8,9 +8,9 @@ import java.util.Optional;
 
 /// What a member's command line tells of its installation. The line itself may hold secrets, and is not kept.
 ///
-/// - `dataDirectory`: empty unless a flag names it, with a path that needs no quotes in a shell
-/// - `hasConfigFile`: whether a flag names a configuration file. etcd then ignores all other flags
-public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfigFile) {
+/// - `dataDirectory`: empty unless a flag names it, with a path that needs no quotes in a shell. With a
+///   configuration file, etcd ignores that flag
+public record Launch(Kind kind, Optional<String> dataDirectory) {
 
     public enum Kind {
         /// Anything but kubeadm. A command line does not show systemd, so a unit is only assumed.
@@ -32,7 +32,7 @@ public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfi
         var data = ExecStartArguments.findFlagValue(words, "--data-dir")
                 .map(Container::normalizePath)
                 .filter(path -> !hasFile && path.matches("/[\\w./-]{1,200}"));
-        return Optional.of(new Launch(isKubeadm ? Kind.KUBEADM : Kind.UNIT, data, hasFile));
+        return Optional.of(new Launch(isKubeadm ? Kind.KUBEADM : Kind.UNIT, data));
     }
 
     /// Returns what all members that were read have in common. Empty if none was read, or if their kinds differ.
@@ -45,6 +45,6 @@ public record Launch(Kind kind, Optional<String> dataDirectory, boolean hasConfi
             return Optional.empty();
         }
         return Optional.of(
-                all.size() == 1 ? all.getFirst() : new Launch(all.getFirst().kind(), Optional.empty(), false));
+                all.size() == 1 ? all.getFirst() : new Launch(all.getFirst().kind(), Optional.empty()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster.hosts;
 
 import dev.quorate.core.cluster.members.Address;
+import dev.quorate.core.settings.ShellWords;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ public record HostFocus(Address address, String unit, String dataDirectory, Stri
     private String moveCommand(String from, String to) {
         return Stream.of(dataDirectory + "/member", walDirectory)
                 .filter(path -> !path.isEmpty())
-                .map(path -> "mv -nT " + path + from + " " + path + to)
+                .map(path -> "mv -nT " + ShellWords.quote(path + from) + " " + ShellWords.quote(path + to))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -15,9 +15,8 @@ final class LaunchTest {
     @Test
     void a_unit_with_the_certificates_of_kubeadm_is_no_pod() {
         assertThat(Launch.of(List.of("etcd", "--data-dir=/data/etcd/", KEY)))
-                .contains(new Launch(Launch.Kind.KUBEADM, Optional.of("/data/etcd"), false));
-        assertThat(Launch.of(List.of("/usr/bin/etcd", KEY)))
-                .contains(new Launch(Launch.Kind.UNIT, Optional.empty(), false));
+                .contains(new Launch(Launch.Kind.KUBEADM, Optional.of("/data/etcd")));
+        assertThat(Launch.of(List.of("/usr/bin/etcd", KEY))).contains(new Launch(Launch.Kind.UNIT, Optional.empty()));
     }
 
     @Test
@@ -34,12 +33,12 @@ final class LaunchTest {
 
     @Test
     void members_share_only_what_they_agree_on() {
-        var unit = new Launch(Launch.Kind.UNIT, Optional.of("/a"), false);
+        var unit = new Launch(Launch.Kind.UNIT, Optional.of("/a"));
 
         assertThat(shared(unit, unit)).contains(unit);
-        assertThat(shared(unit, new Launch(Launch.Kind.UNIT, Optional.of("/b"), false)))
-                .contains(new Launch(Launch.Kind.UNIT, Optional.empty(), false));
-        assertThat(shared(unit, new Launch(Launch.Kind.KUBEADM, Optional.of("/a"), false)))
+        assertThat(shared(unit, new Launch(Launch.Kind.UNIT, Optional.of("/b"))))
+                .contains(new Launch(Launch.Kind.UNIT, Optional.empty()));
+        assertThat(shared(unit, new Launch(Launch.Kind.KUBEADM, Optional.of("/a"))))
                 .isEmpty();
     }
 
