@@ -230,7 +230,7 @@ final class PodPlansTest {
     @Test
     void keepsThePrintedCommandsWithoutTheRole() {
         assertThat(refusalText(new RecordedCluster("wiped"), REPLACE))
-                .contains("quorate-repair-role.yaml", "member add etcd-1");
+                .contains("quorate-repair-role.yaml", "member add --learner");
     }
 
     @Test

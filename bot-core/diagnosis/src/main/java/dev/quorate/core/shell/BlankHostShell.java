@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -213,10 +214,11 @@ public final class BlankHostShell implements MemberShell {
     }
 
     private static String toFunctions(String change, Function<String, List<String>> commands) {
-        return UNITS.keySet().stream()
-                .sorted()
-                .map(kind -> kind + "_" + change + "() { " + String.join("; ", commands.apply(UNITS.get(kind))) + "; }")
-                .collect(Collectors.joining("; "));
+        return new TreeMap<>(UNITS)
+                .entrySet().stream()
+                        .map(unit -> unit.getKey() + "_" + change + "() { "
+                                + String.join("; ", commands.apply(unit.getValue())) + "; }")
+                        .collect(Collectors.joining("; "));
     }
 
     /// Returns the flags in which the planned start differs from a usual one. A new member also gets its name, which
