@@ -296,6 +296,11 @@
         <artifactId>commons-collections4</artifactId>
         <version>4.6.0</version>
       </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone.version}</version>
+      </dependency>
 
       <!-- What we use by name. -->
       <dependency>
@@ -526,13 +531,6 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>3.3.1</version>
-        <exclusions>
-          <!-- Annotations for its compiler; every library brings another version of them. -->
-          <exclusion>
-            <groupId>com.google.errorprone</groupId>
-            <artifactId>error_prone_annotations</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
 
       <!-- Tests only. -->

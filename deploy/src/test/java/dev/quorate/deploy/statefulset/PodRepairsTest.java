@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.endpoints.EndpointView.Silence;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,9 @@ final class PodRepairsTest {
                 .contains("--endpoints=https://etcd-0.etcd.store.svc.cluster.local:2379 member remove");
         assertThat(script.replace("[ ! -f proxy ] || rm proxy;", ""))
                 .doesNotContain(" rm ", "delete pvc", "patch statefulset");
-        assertThat(cluster.refuse(REPLACE).script()).isEqualTo(script);
+        assertThat(cluster.ask("diagnose", Optional.empty()).text())
+                .contains(REPLACE)
+                .doesNotContain(REMOVE);
     }
 
     @ParameterizedTest

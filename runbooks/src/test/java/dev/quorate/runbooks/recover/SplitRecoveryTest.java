@@ -163,13 +163,15 @@ final class SplitRecoveryTest {
                         number, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "no login", "Add one.")));
 
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
-                        .refusal()
+                        .refusalWithScript()
                         .text())
                 .containsSubsequence(
-                        "On 10.0.1.2, stop etcd and move",
-                        "On 10.0.1.3, stop etcd and move",
-                        "On 10.0.1.1, make a copy")
-                .doesNotContain("higher revision");
+                        "change 10.0.1.2 stop",
+                        "Back up DATA/member on 10.0.1.1",
+                        "force-new-cluster=true",
+                        "Move the data in DATA aside on 10.0.1.2",
+                        "Move the data in DATA aside on 10.0.1.3")
+                .doesNotContain("run compare 10.0.1.2");
     }
 
     @Test

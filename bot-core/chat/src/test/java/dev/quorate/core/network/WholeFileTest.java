@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ final class WholeFileTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-16, secret", "UTF-16LE, secret", "ISO-8859-1, Z\u00fcrich"})
-    void another_encoding_is_refused_with_the_name_of_the_file(String charset, String text) throws IOException {
+    void another_encoding_is_refused_with_the_name_of_the_file(Charset charset, String text) throws IOException {
         var file = Files.write(folder.resolve("token"), text.getBytes(charset));
 
         assertThatThrownBy(() -> WholeFile.readText(file, 100)).hasMessage(file + " is not UTF-8 text");
