@@ -54,7 +54,7 @@ final class SharedAddressTest {
                 assertThat(say(bot, "alice", "preview remove member node" + (index + 1)))
                         .contains("Remove member node" + (index + 1) + " (" + dead + ") from lab");
                 assertThat(say(bot, "alice", "preview replace member " + dead))
-                        .contains("I assume that etcd runs as a systemd unit", "`promote member " + dead + "`");
+                        .contains("export RUNS_AS=unit", "run change " + dead + " start");
                 cluster.startMember(index);
             }
         }

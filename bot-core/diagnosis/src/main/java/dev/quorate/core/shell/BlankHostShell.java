@@ -111,16 +111,18 @@ public final class BlankHostShell implements MemberShell {
     }
 
     @Override
-    public Outcome addAction(Step step, ScriptLines script) {
-        if (step.action() instanceof Action.RemoveMember) {
+    public boolean prepareCall(Step step, ScriptLines script) {
+        if (step.action().as(Action.RemoveMember.class).isPresent()) {
             compareUnread(script);
             requireUntouched(script);
         }
-        if (!(step.action() instanceof Action.OnHost action)) {
-            // Without a member list, the id is made up. The member keeps the URL that its own data has.
-            var isGuessed = step.action() instanceof Action.UpdatePeerUrl && !hosts.knowsMembers();
-            return isGuessed ? Outcome.ADDED : Outcome.CALLS_ETCD;
-        }
+        // Without a member list, the id is made up. The member keeps the URL that its own data has.
+        return hosts.knowsMembers()
+                || step.action().as(Action.UpdatePeerUrl.class).isEmpty();
+    }
+
+    @Override
+    public Outcome addAction(Step step, Action.OnHost action, ScriptLines script) {
         var at = action.host();
         tryHost(at, script);
         switch (action) {

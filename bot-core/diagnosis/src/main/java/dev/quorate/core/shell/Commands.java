@@ -84,8 +84,9 @@ public final class Commands {
 
     /// Returns the commands that change something, for a step on the cluster or on a machine.
     static List<String> forAction(Plan plan, Step step, Url via) {
-        if (step.action() instanceof Action.OnHost action) {
-            return forHostAction(plan, step, action);
+        var onHost = step.action().as(Action.OnHost.class);
+        if (onHost.isPresent()) {
+            return forHostAction(plan, step, onHost.get());
         }
         return step.changes()
                 ? commandsForAction(step.action(), new EtcdctlCommands(via, plan.generation()), plan.steps())
@@ -94,9 +95,10 @@ public final class Commands {
 
     static List<String> forHostAction(Plan plan, Step step, Action.OnHost action) {
         var commands = new ArrayList<String>();
-        if (action instanceof Action.Starts start && plan.fingerprint().isLockedOn(start.host())) {
-            commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit())));
-        }
+        action.as(Action.Starts.class)
+                .filter(start -> plan.fingerprint().isLockedOn(start.host()))
+                .ifPresent(
+                        start -> commands.addAll(asRoot(start.host(), StartLock.liftCommandsIfLocked(start.unit()))));
         commands.addAll(commandsOnHost(
                 action, plan.focusOf(step).map(HostFocus::walDirectory).orElse(""), plan.steps()));
         return commands;

@@ -3,6 +3,7 @@ package dev.quorate.core.shell;
 import dev.quorate.core.assessment.safety.Arithmetic.Seat;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Step;
 import java.util.List;
@@ -13,8 +14,7 @@ import java.util.Optional;
 public interface MemberShell {
 
     enum Outcome {
-        /// The action is a call to etcd, which the script adds itself.
-        CALLS_ETCD,
+
         /// The commands are added. A step that needs none is not printed.
         ADDED,
         /// The commands are added, but the step's check would not fit their result.
@@ -25,7 +25,12 @@ public interface MemberShell {
         IMPOSSIBLE
     }
 
-    Outcome addAction(Step step, ScriptLines script);
+    Outcome addAction(Step step, Action.OnHost action, ScriptLines script);
+
+    /// Adds what must come before the step's call to etcd. Returns false if the script is to leave that step out.
+    default boolean prepareCall(Step step, ScriptLines script) {
+        return true;
+    }
 
     /// Adds what waits for the check after a step. Returns false to leave that to [CheckCommands]. `via` serves then.
     default boolean addWait(Check check, Url via, ScriptLines script) {

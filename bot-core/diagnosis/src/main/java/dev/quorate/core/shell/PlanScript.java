@@ -4,6 +4,7 @@ import static dev.quorate.core.plan.HostShell.command;
 
 import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.assessment.safety.Arithmetic.Seat;
+import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.members.Url;
@@ -172,7 +173,7 @@ public final class PlanScript {
     private boolean addStep(int number) {
         var step = plan.step(number);
         // The values of keys are in a file on the bot's machine, and only Quorate can make a learner's log a voter's.
-        if (step.action() instanceof Action.OnKeys || step.after() instanceof RecoveryCheck.SelfPromoted) {
+        if (step.action().as(Action.OnKeys.class).isPresent() || step.after() instanceof RecoveryCheck.SelfPromoted) {
             return false;
         }
         var via = plan.start().seats().stream()
@@ -182,7 +183,10 @@ public final class PlanScript {
         var endpoints = StepEndpoints.at(plan, number, via, this::endpointOf);
         var printed = printedSteps + 1;
         script.step.clear();
-        var outcome = shell.addAction(step, script);
+        var outcome = step.action()
+                .as(Action.OnHost.class)
+                .map(action -> shell.addAction(step, action, script))
+                .orElseGet(() -> addCalls(step, endpoints));
         if (outcome == MemberShell.Outcome.ADDED && script.step.isEmpty() && step.changes()) {
             return true;
         }
@@ -193,15 +197,11 @@ public final class PlanScript {
             case SKIPPED -> skippedSteps.add(printed);
             case UNCHECKED -> uncheckedSteps.add(printed);
             case ADDED -> addChecks(step, printed, endpoints);
-            case CALLS_ETCD -> {
-                addCalls(step, endpoints);
-                addChecks(step, printed, endpoints);
-            }
         }
         printedSteps = printed;
         steps.addAll(List.of("", command("step " + printed + " " + limitSeconds(step), shell.titleOf(step))));
         // Another member may have failed since the first paste, and this one would then be needed for the quorum.
-        if (step.action() instanceof Action.StopMember || step.action() instanceof Action.RemoveMember) {
+        if (step.action().change() instanceof Change.Stop || step.action().change() instanceof Change.RemoveMember) {
             requireHealth(plan.membersAfter(number - 1), endpoints.via())
                     .ifPresent(condition -> steps.add("check repeat " + condition));
         }
@@ -209,16 +209,23 @@ public final class PlanScript {
         return true;
     }
 
-    private void addCalls(Step step, StepEndpoints endpoints) {
-        if (step.action() instanceof Action.Promote(var learner)) {
-            var voters = endpoints.seats().stream()
-                    .filter(seat ->
-                            seat.voter() && seat.healthy() && !seat.peerUrl().equals(learner))
-                    .map(seat -> "--endpoints=" + endpointOf(seat));
-            script.run(command(command("promote", learner.toString()), voters.toArray(String[]::new)));
-        } else {
-            Commands.forAction(plan, step, endpoints.via()).forEach(script::run);
+    private MemberShell.Outcome addCalls(Step step, StepEndpoints endpoints) {
+        if (shell.prepareCall(step, script)) {
+            step.action()
+                    .as(Action.Promote.class)
+                    .map(promotion -> List.of(promoteAtLeader(promotion.peerUrl(), endpoints)))
+                    .orElseGet(() -> Commands.forAction(plan, step, endpoints.via()))
+                    .forEach(script::run);
         }
+        return MemberShell.Outcome.ADDED;
+    }
+
+    private String promoteAtLeader(Url learner, StepEndpoints endpoints) {
+        var voters = endpoints.seats().stream()
+                .filter(seat ->
+                        seat.voter() && seat.healthy() && !seat.peerUrl().equals(learner))
+                .map(seat -> "--endpoints=" + endpointOf(seat));
+        return command(command("promote", learner.toString()), voters.toArray(String[]::new));
     }
 
     private void addChecks(Step step, int printed, StepEndpoints endpoints) {

@@ -77,10 +77,7 @@ public record SeenHostShell(Plan plan, ClusterState seen, Credentials bot) imple
     }
 
     @Override
-    public Outcome addAction(Step step, ScriptLines script) {
-        if (!(step.action() instanceof Action.OnHost action)) {
-            return Outcome.CALLS_ETCD;
-        }
+    public Outcome addAction(Step step, Action.OnHost action, ScriptLines script) {
         var unit = seen.unit(action.host());
         var edit = action.as(Action.WriteDropIn.class).flatMap(write -> ExecStartEdit.of(write, plan.steps()));
         script.requireFirst(HostShell.sudo(action.host(), "true"));

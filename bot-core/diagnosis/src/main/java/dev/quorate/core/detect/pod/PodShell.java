@@ -28,15 +28,17 @@ import java.util.stream.Collectors;
 /// The commands of a plan's script for the pods of a StatefulSet. They call the functions of `pods.bash`.
 record PodShell(Plan plan, ClusterState seen) implements MemberShell {
 
+    /// A snapshot would be lost with its container. The old data stays on the volumes.
     @Override
-    public Outcome addAction(Step step, ScriptLines script) {
+    public boolean prepareCall(Step step, ScriptLines script) {
+        return step.action().as(Action.SaveSnapshot.class).isEmpty();
+    }
+
+    @Override
+    public Outcome addAction(Step step, Action.OnHost action, ScriptLines script) {
         if (step.before() instanceof PodCheck.HasClusterData(var learner, _, _, var quota)
                 && quota.isPresent()) {
             script.run(inData("q_below_quota", podAt(learner.host())) + " " + quota.get());
-        }
-        if (!(step.action() instanceof Action.OnHost action)) {
-            // A snapshot would be lost with its container. The old data stays on the volumes.
-            return step.action() instanceof Action.SaveSnapshot ? Outcome.ADDED : Outcome.CALLS_ETCD;
         }
         var pod = podAt(action.host());
         var startsAlone = action instanceof PodAction.StartInPod start && start.forcesNewCluster();
@@ -44,9 +46,7 @@ record PodShell(Plan plan, ClusterState seen) implements MemberShell {
         if (startsAlone) {
             script.run(inData("q_note_snap", pod));
         }
-        if (action instanceof Action.SendSnapshot send) {
-            script.findFile(send.fileName());
-        }
+        action.as(Action.SendSnapshot.class).ifPresent(send -> script.findFile(send.fileName()));
         Commands.forPodScript(plan, action).forEach(script::run);
         if (startsAlone) {
             script.await(command(inData("q_has_new_snap", pod), toFlag(pod)));
