@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class AnsibleInventoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
-    void an_inventory_in_another_encoding_is_refused_with_its_name(String charset) throws IOException {
+    void an_inventory_in_another_encoding_is_refused_with_its_name(Charset charset) throws IOException {
         var text = charset.equals("UTF-16LE") ? "[etcd]\nn1" : "# Z\u00fcrich\n[etcd]\nn1";
         var file = Files.write(folder.resolve("hosts"), text.getBytes(charset));
 
