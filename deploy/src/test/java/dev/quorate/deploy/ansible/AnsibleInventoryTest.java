@@ -69,7 +69,7 @@ final class AnsibleInventoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
     void an_inventory_in_another_encoding_is_refused_with_its_name(Charset charset) throws IOException {
-        var text = charset.equals("UTF-16LE") ? "[etcd]\nn1" : "# Z\u00fcrich\n[etcd]\nn1";
+        var text = charset.name().equals("UTF-16LE") ? "[etcd]\nn1" : "# Z\u00fcrich\n[etcd]\nn1";
         var file = Files.write(folder.resolve("hosts"), text.getBytes(charset));
 
         assertThatThrownBy(() -> addresses(file)).hasMessage(file + " is not UTF-8 text. Save it as UTF-8.");
