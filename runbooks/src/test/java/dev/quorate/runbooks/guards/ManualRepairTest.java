@@ -119,6 +119,8 @@ final class ManualRepairTest {
             scene.host(
                     number, host -> host.owner = Optional.of(new HostView.Foreign("docker", Optional.of("/opt/db"))));
         }
+        // A container in a crash loop has not opened its database yet.
+        scene.host(2, host -> host.owner = Optional.of(new HostView.Foreign("docker", Optional.of(""))));
         var refusal = new RunbookCall(new ReplaceMember(), REPLACE, scene).refusalWithScript();
 
         assertThat(refusal.code()).isEqualTo(RefusalCode.UNSUPPORTED_INSTALLATION);
@@ -129,7 +131,8 @@ final class ManualRepairTest {
     void a_container_whose_data_is_in_no_folder_of_the_host_gets_no_script_that_stops_it() {
         var scene = Scene.of(3)
                 .silent(2)
-                .host(2, host -> host.owner = Optional.of(new HostView.Foreign("docker", Optional.of(""))));
+                .host(1, host -> host.owner = Optional.of(new HostView.Foreign("docker", Optional.of(""))))
+                .host(2, host -> host.owner = Optional.of(new HostView.Foreign("docker", Optional.of("/opt/db"))));
 
         assertThat(print(new RunbookCall(new ReplaceMember(), REPLACE, scene).refusalWithScript()))
                 .doesNotContain(SCRIPT);

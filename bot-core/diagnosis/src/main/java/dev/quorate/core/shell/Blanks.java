@@ -99,7 +99,7 @@ record Blanks(SupposedHosts hosts, List<Address> members, Optional<Address> clie
     }
 
     private String guessData(Address member) {
-        return findOnHosts(member, HostView::dataFolder)
+        return findOnHosts(member, host -> host.dataFolder().filter(path -> !path.isEmpty()))
                 .or(() -> findLaunch().flatMap(Launch::dataDirectory))
                 .orElse(USUAL_DATA_DIRECTORY);
     }

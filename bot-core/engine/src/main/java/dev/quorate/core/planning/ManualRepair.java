@@ -45,7 +45,7 @@ public record ManualRepair(Runbook runbook, Ask ask, ClusterState seen) {
     /// as it is.
     public Optional<Refusal> answer(Refusal refusal) {
         var why = explainObstacle(refusal);
-        if (why.isEmpty() || !runbook.touchesMembers() || seen.hosts().stream().anyMatch(ManualRepair::isUnsafe)) {
+        if (why.isEmpty() || !runbook.touchesMembers() || seen.hosts().stream().anyMatch(this::isUnsafe)) {
             return Optional.empty();
         }
         var hosts = new SupposedHosts(ask, seen);
@@ -92,10 +92,12 @@ public record ManualRepair(Runbook runbook, Ask ask, ClusterState seen) {
     }
 
     /// A pod has a script of its own. The data of a container without a mount may be deleted at its stop, and a
-    /// separate log would stay behind when the data is moved.
-    private static boolean isUnsafe(HostView host) {
+    /// separate log would stay behind when the data is moved. A container that is just starting shows no mount either,
+    /// so for one that does not answer, the script checks that itself.
+    private boolean isUnsafe(HostView host) {
+        var showsMounts = host.unit().isPresent() || seen.findAnswerAt(host.address()).isPresent();
         return host.pod().isPresent()
-                || host.dataFolder().filter(String::isEmpty).isPresent()
+                || (showsMounts && host.dataFolder().filter(String::isEmpty).isPresent())
                 || host.unit().flatMap(HostView.UnitFacts::walDirectory).isPresent();
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
@@ -65,6 +66,8 @@ record PodShell(Plan plan, ClusterState seen) implements MemberShell {
             case VolumeCheck.EnoughSpace space -> requireSpace(space, script);
             // The commands of the step fail if their files are not as planned.
             case HostCheck _ -> {}
+            // A rebuild compares the revisions. There is no script for a replacement if the data is in doubt.
+            case DataCheck.Covered _ -> {}
             case Check _ -> {
                 return false;
             }
