@@ -92,10 +92,11 @@ public record ManualRepair(Runbook runbook, Ask ask, ClusterState seen) {
     }
 
     /// A pod has a script of its own. The data of a container without a mount may be deleted at its stop, and a
-    /// separate log would stay behind when the data is moved. A container that is just starting shows no mount either,
-    /// so for one that does not answer, the script checks that itself.
+    /// separate log would stay behind when the data is moved. A container that is just starting shows
+    /// no mount either, so for one that does not answer, the script checks that itself.
     private boolean isUnsafe(HostView host) {
-        var showsMounts = host.unit().isPresent() || seen.findAnswerAt(host.address()).isPresent();
+        var showsMounts =
+                host.unit().isPresent() || seen.findAnswerAt(host.address()).isPresent();
         return host.pod().isPresent()
                 || (showsMounts && host.dataFolder().filter(String::isEmpty).isPresent())
                 || host.unit().flatMap(HostView.UnitFacts::walDirectory).isPresent();
