@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// A new rule for all runbooks belongs here. Add it to `ADVICE` and `CHECK` too if they must obey it. Commands
 /// that are only printed arrive as a refusal, and skip this list. For those of pods, [StatefulSetGuard] itself
-/// applies `WALK` and `FOREIGN_CLUSTER_ID`.
+/// applies `WALK` and `FOREIGN_CLUSTER_ID`. The plan that [ManualRepair] prints gets neither.
 enum PlanPass {
     /// Can refuse. Keeps a plan off a host with several members. It comes first, because no later check can tell
     /// their units apart.
