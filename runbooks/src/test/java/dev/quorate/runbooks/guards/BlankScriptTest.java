@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.care.RestartMember;
+import dev.quorate.runbooks.care.StopMember;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import java.io.IOException;
@@ -18,9 +19,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Pastes a script with blanks as a terminal prints it. Each host is a folder, and its programs only log their calls.
 @Tag("programs")
+@Tag("slow")
 final class BlankScriptTest {
 
     /// A database is a file with its revision. The first call that adds a member fails, which ends the script.
@@ -30,7 +34,7 @@ final class BlankScriptTest {
         case $* in
           'snapshot status'*) sed -n 's/^[0-9]/"Revision" : &/p' "$3" ;;
           *'endpoint status'*) echo '"Revision" : 41' ;;
-          *'timeout=2s endpoint health'*) test -e ~/quorum ;;
+          *'timeout=2s endpoint health'*) grep -F "$(grep -o 'http[^ ]*' <<<"$*") " ~/answers; exit 1 ;;
           *'endpoint health'*) sed 's/$/ is healthy/' ~/healthy ;;
           *'member add'*) exit 1 ;;
         esac
@@ -52,8 +56,8 @@ final class BlankScriptTest {
         install("etcdutl", TOOL);
         store(1, "41");
         Files.writeString(home.resolve("healthy"), "a\nb\n");
-        Files.createDirectories(home.resolve("2"));
-        Files.createDirectories(home.resolve("3"));
+        store(2, "0");
+        store(3, "0");
     }
 
     @Test
@@ -94,10 +98,11 @@ final class BlankScriptTest {
     void wrong_blanks_end_the_script_before_its_first_step() throws Exception {
         assertThat(paste(replacement(), "")).contains("Fill in RUNS_AS", "STOPPED before step 1.");
 
+        wipe(2);
         Files.createDirectories(home.resolve("2/default.etcd/member"));
         assertThat(paste(replacement(), "other")).contains("DATA must be the directory", "STOPPED before step 1.");
 
-        Files.delete(home.resolve("2/default.etcd/member"));
+        store(2, "0");
         Files.delete(home.resolve("1/member/wal"));
         assertThat(paste(replacement(), "other")).contains("--wal-dir", "STOPPED before step 1.");
         assertThat(home.resolve("calls")).doesNotExist();
@@ -139,11 +144,50 @@ final class BlankScriptTest {
         assertThat(paste(recovery(), "other", "yes")).contains("has run before", "STOPPED before step 1.");
     }
 
-    @Test
-    void a_recovery_stops_nothing_if_the_quorum_has_come_back() throws Exception {
-        Files.createFile(home.resolve("quorum"));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1 | is healthy: successfully committed proposal                                  | serves again
+        3 | is healthy: successfully committed proposal                                  | serves again
+        1 | is unhealthy: Active Alarm(s): NOSPACE                                       | serves again
+        1 | is unhealthy: failed to commit proposal: etcdserver: authentication failed   | serves again
+        1 | error reading server preface: remote error: tls: certificate required        | certificates do not fit
+        1 | latest balancer error: all SubConns are in TransientFailure                  | certificates are wrong
+        1 | latest balancer error: write: broken pipe                                    | certificates are wrong
+        """)
+    void a_recovery_stops_nothing_if_the_quorum_may_have_come_back(int host, String answer, String said)
+            throws Exception {
+        Files.writeString(home.resolve("answers"), "https://10.0.1." + host + ":2379 " + answer);
+        var file = Files.createFile(home.resolve("pem"));
+        var script = recovery().replace("--endpoints=http:", "--endpoints=https:");
 
-        assertThat(paste(recovery(), "other", "yes")).contains("serves again", "STOPPED before step 1.");
+        assertThat(paste(script, "other CACERT=" + file, "no")).contains(said, "STOPPED before step 1.");
+    }
+
+    @Test
+    void a_directory_without_data_counts_as_the_members_only_if_its_unit_or_the_person_says_so() throws Exception {
+        wipe(2);
+        install("systemctl", "#!/bin/bash\ncase $* in *LoadState*) echo loaded ;; cat*) cat ~/unit ;; esac\n");
+        var unit = "Environment=ETCD_DATA_DIR=" + home.resolve("2") + "\n";
+        var script = replacement().replace("step 1 ", "exit; step 1 ");
+
+        Files.writeString(home.resolve("unit"), unit + "Environment=ETCD_DATA_DIR=/srv/etcd\n");
+        assertThat(paste(script, "unit SERVICE=etcd", "no")).contains("On 10.0.1.2, DATA has no data");
+        assertThat(home.resolve("calls")).doesNotExist();
+
+        Files.writeString(home.resolve("unit"), unit);
+        assertThat(paste(script, "unit SERVICE=etcd")).doesNotContain("DATA has no data");
+        assertThat(home.resolve("calls")).content().contains("endpoint health");
+    }
+
+    @Test
+    void the_end_names_what_rests_on_the_persons_word_alone() throws Exception {
+        store(3, "41");
+        Files.writeString(home.resolve("healthy"), "a\nb\nc\n");
+        var script = ManualRepairTest.said(new StopMember(), "stop member 10.0.1.3", Scene.of(3))
+                .replaceAll("(?m)^  await (has|lacks) .*", "");
+
+        assertThat(paste(script, "other", "yes", "yes"))
+                .containsSubsequence("All steps are done", "Not checked: what you did on 10.0.1.3 in step");
     }
 
     @Test
@@ -180,6 +224,10 @@ final class BlankScriptTest {
         var member = home.resolve(host + "/member");
         Files.writeString(Files.createDirectories(member.resolve("snap")).resolve("db"), revision);
         Files.createDirectories(member.resolve("wal"));
+    }
+
+    private void wipe(int host) throws IOException {
+        Files.move(home.resolve(host + "/member"), home.resolve("wiped" + host));
     }
 
     private void install(String name, String text) throws IOException {

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.endpoints.Launch;
 import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.members.ClusterId;
+import dev.quorate.core.cluster.past.Lineage;
 import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.plan.Refusal;
@@ -63,7 +65,7 @@ final class ManualRepairTest {
     @Test
     void the_other_changes_of_members_get_a_script_too() {
         assertThat(said(new AddMember(), "add member n9 at 10.0.1.9", Scene.of(3)))
-                .containsSubsequence("on 10.0.1.9 host_is_new", "name=n9", "promote http://10.0.1.9:2380");
+                .containsSubsequence("10.0.1.9 host_is_new", "name=n9", "promote http://10.0.1.9:2380");
         assertThat(said(new MoveMember(), "move member 10.0.1.3 to 10.0.1.4", Scene.of(3)))
                 .containsSubsequence("promote http://10.0.1.4:2380", "member remove", "change 10.0.1.3 lock");
         assertThat(said(new RestartMembers(), "restart members", Scene.of(3)))
@@ -168,6 +170,15 @@ final class ManualRepairTest {
 
         assertThat(text.substring(text.indexOf("\n  begin\n"), text.indexOf("force-new-cluster=true")))
                 .doesNotContain("endpoint health");
+    }
+
+    @Test
+    void no_script_changes_a_cluster_whose_id_is_not_accepted() {
+        var scene = Scene.of(3).silent(2).lineage(Lineage.of(new ClusterId(77)));
+
+        assertThat(said(new ReplaceMember(), REPLACE, scene))
+                .contains("Its endpoints belong to")
+                .doesNotContain(SCRIPT);
     }
 
     @Test

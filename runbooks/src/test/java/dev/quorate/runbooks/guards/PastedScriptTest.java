@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// `deploy/testbed/pasted` pastes these scripts on real hosts.
 @Tag("programs")
+@Tag("slow")
 final class PastedScriptTest {
 
     private static final Credentials ROOT = new Credentials(Optional.empty(), Optional.empty(), Optional.of("root"));

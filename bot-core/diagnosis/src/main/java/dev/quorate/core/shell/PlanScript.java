@@ -29,6 +29,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.VolumeCheck;
 import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -118,9 +119,9 @@ public final class PlanScript {
         lines.addAll(script.preflight);
         lines.addAll(cluster);
         lines.addAll(steps);
-        lines.addAll(List.of("", "echo all >\"$progress\""));
+        lines.add("");
         // A here-document ends only at a line that is not indented, and a printed block indents each of its entries.
-        lines.add(command("place=''; echo", describeEnd()) + "\n" + lastLine(digest));
+        lines.add(command("finish", describeEnd()) + "\n" + lastLine(digest));
         return lines;
     }
 
@@ -141,10 +142,14 @@ public final class PlanScript {
         if (!plan.start().quorum().holds()
                 && !isSplit()
                 && (plan.makesItAnew() || plan.survivor().isPresent())) {
-            var source = seats.stream().filter(seat -> plan.survivor().stream().allMatch(seat.address()::equals));
-            return source.limit(1)
-                    .map(seat -> command("check has_no_quorum", "--endpoints=" + endpointOf(seat)))
-                    .toList();
+            var touched =
+                    plan.actions(Action.OnHost.class).map(Action.OnHost::host).toList();
+            var flags = seats.stream()
+                    .filter(seat -> touched.contains(seat.address()))
+                    .sorted(Comparator.comparing(seat -> !plan.survivor().equals(Optional.of(seat.address()))))
+                    .map(seat -> "--endpoints=" + endpointOf(seat))
+                    .toArray(String[]::new);
+            return flags.length == 0 ? List.of() : List.of(command(command("check has_no_quorum", SERVES), flags));
         }
         return seats.stream()
                 .filter(Seat::healthy)

@@ -30,7 +30,13 @@ change() {
     restore) confirm "On $1, undo your changes to etcd's settings. Do not start etcd yet." ;;
     override) printf '  %s\n' "${@:3}"
       confirm "On $1, give etcd the settings above where it has its others: as flags, as ETCD_ variables, or as keys of its YAML file. Take out any discovery settings. Do not start etcd yet." ;;
-  esac
+  esac || return
+  [[ $2 != @(lock|restore) ]] || echo "Not checked: what you did on $1 $place." >>"$progress.unchecked"
+}
+# A directory without data may be the wrong one, and the member would then start with data that nobody has compared.
+know_data() {
+  on "$@" && return
+  (($? == 75)) && confirm "On $1, DATA has no data of etcd. Make sure that it is the data-dir in etcd's settings there."
 }
 # A database lists a new member only when it has all that the cluster had at the join.
 joined() { local id; id=$(id_at "$2" "$3") && on "$1" host_run "grep -qaF $id \"\$DATA\"/member/snap/db"; }
@@ -58,8 +64,12 @@ host_has_usual_settings() {
   fail "An earlier script has left temporary settings on $HOSTNAME, which may remove all other members at a start. Finish that script, or stop etcd there and run: $undo"
 }
 host_has_log() { [ -d "$DATA/member/wal" ] || fail "$HOSTNAME has no $DATA/member/wal. Either DATA is wrong, or the data is gone, or etcd runs with --wal-dir."; }
-host_hides_no_data() { [ -e "$DATA/member" ] || ! compgen -G "$DATA/*/member" || fail 'DATA must be the directory that has member in it.'; }
-host_is_new() { host_hides_no_data; [ ! -e "$DATA/member" ] || fail "A new member starts without data. Find out whose $DATA/member on $HOSTNAME is, and move it away."; }
+host_hides_no_data() {
+  [ ! -e "$DATA/member" ] || return 0
+  ! compgen -G "$DATA/*/member" || fail 'DATA must be the directory that has member in it.'
+  [[ $kind == @(kubeadm|docker) ]] || host_change names_data
+}
+host_is_new() { [ ! -e "$DATA/member" ] || fail "A new member starts without data. Find out whose $DATA/member on $HOSTNAME is, and move it away."; host_hides_no_data; }
 host_is_stopped() { [ ! -e "$DATA/member/snap/db" ] || flock -n "$DATA/member/snap/db" true || fail "An etcd still uses $DATA."; }
 host_revision() {
   [ -e "$DATA/member" ] || { echo 0; return; }
@@ -98,14 +108,19 @@ host_etcdutl() {
   host_tool $tool "$@" <<<ETCDCTL_API=3
 }
 unit_fits() { [ "$(systemctl show -p LoadState --value "$SERVICE")" = loaded ] || fail "$HOSTNAME has no unit $SERVICE, or it is masked."; }
+unit_text() { systemctl cat "$SERVICE" | grep -v '^\s*[#;]' | sed -e :a -e '/\\$/ { N; s/\\\n/ /; ba }'; }
+unit_files() { systemctl show -p EnvironmentFiles --value "$SERVICE" | cut -d' ' -f1 | xargs -r grep -hsv '^\s*#' || true; }
+unit_names_data() {
+  local text; text=$(unit_text; unit_files)
+  [[ ! $text =~ config-file|CONFIG_FILE && $(grep -ioE 'data.dir[= "'\'']+/[^ "'\'']*' <<<"$text" | tail -n 1) =~ [=\ \"\']"$DATA"/?$ ]] || return 75
+}
 unit_drop_in() { echo "/run/systemd/system/$SERVICE.d/zz-manual-repair"; }
 # etcd refuses a flag together with its variable, and ignores both if it has a configuration file.
 unit_override() {
   local text start files setting flags='discovery[a-z-]*' value='(\\"[^"]*\\"|"[^"]*"|[^ "'\'']*)'
   host_restore || true
   for setting; do flags+="|${setting%%=*}"; done
-  text=$(systemctl cat "$SERVICE" | grep -v '^\s*[#;]' | sed -e :a -e '/\\$/ { N; s/\\\n/ /; ba }')
-  files=$(systemctl show -p EnvironmentFiles --value "$SERVICE" | cut -d' ' -f1 | xargs -r grep -hsv '^\s*#' || true)
+  text=$(unit_text) files=$(unit_files)
   start=$(grep '^ExecStart=' <<<"$text" | tail -n 1)
   grep -qE '/etcd( |"|$)' <<<"$start" && ! grep -qE '(docker|podman|rkt|ctr) ' <<<"$start" || return 75
   ! grep -qE 'config-file|CONFIG_FILE' <<<"$text$files" && ! grep -qE -e "-($flags)[= ]" <<<"$files" || return 75

@@ -6,6 +6,7 @@ begin() {
   finished=$(cat "$progress" 2>/dev/null || echo 0)
   [ "$finished" != all ] || { place=''; echo 'This script has finished before, so it did nothing now. For a new one, ask Quorate again.'; exit; }
 }
+finish() { echo all >"$progress"; place=''; echo "$1"; cat "$progress.unchecked" 2>/dev/null || true; }
 step() { place="in step $1" limit=$2 title="== $1 $3"; }
 run() {
   ((++count > finished)) || return 0
@@ -30,8 +31,18 @@ lacks() { local said; said=$("${@:2}" 2>&1) && ! grep -E -e "$1" <<<"$said" || {
 ask() { answer=''; printf %s "$1"; until [ -n "$answer" ]; do IFS= read -rt 600 "${@:2}" answer <&4 || return; done; }
 confirm() { ask "$1 Type yes to go on: " && [ "$answer" = yes ]; }
 log_in() { [ -n "$login" ] || { ask "Password of the etcd user $1: " -s && echo && login=$1:$answer; }; }
+# Takes what a serving member says, and the members. Only a quorum refuses a password. A call also fails if the
+# certificates are wrong, which etcdctl does not always tell from a member that is down.
 has_no_quorum() {
-  ! etcdctl "$1" --command-timeout=2s endpoint health >/dev/null || fail 'The cluster serves again, so this script does not fit it.'
+  local flag said first=''
+  for flag in "${@:2}"; do
+    said=$(call "$flag" --command-timeout=2s endpoint health 2>&1) || true
+    [[ ! $said =~ $1|etcdserver:\ authentication\ failed ]] || fail 'The cluster serves again, so this script does not fit it.' || return
+    : "${first:=$said}"
+  done
+  ! grep -E 'tls: |x509: ' <<<"$first" || fail 'The certificates do not fit, so the script could not finish.' || return
+  [[ $2 != *=https:* || ! $first =~ TransientFailure|broken\ pipe|reset\ by\ peer ]] ||
+    confirm "No connection to ${2#*=}: etcd is down there, or the certificates are wrong. Make sure that they are right, and that Quorate still sees no quorum."
 }
 live_revision() { etcdctl "$1" endpoint status -w fields | awk '/^"Revision"/ { print $3 }'; }
 same_data() {

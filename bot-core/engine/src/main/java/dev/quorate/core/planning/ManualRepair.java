@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.Remedy;
+import dev.quorate.core.runner.PlanWalk;
 import dev.quorate.core.shell.BlankHostShell;
 import dev.quorate.core.shell.SupposedHosts;
 import java.util.ArrayList;
@@ -51,7 +52,13 @@ public record ManualRepair(Runbook runbook, Ask ask, ClusterState seen) {
         var hosts = new SupposedHosts(ask, seen);
         var others = new HashSet<Refusal>();
         for (var supposed : hosts.listObservations()) {
-            switch (runbook.plan(ask, supposed)) {
+            var walked = PlanWalk.refuseIfItWouldHalt(runbook.plan(ask, supposed), supposed);
+            var planned = ClusterIdGuard.refuseIfForeign(walked, seen);
+            // That guard has judged the real hosts.
+            if (!planned.equals(walked) && planned instanceof Refusal foreign) {
+                return Optional.of(foreign);
+            }
+            switch (planned) {
                 case Plan plan -> {
                     var script = BlankHostShell.write(plan, StoredJson.digestOfNew(plan), hosts, supposed);
                     return script.isEmpty()

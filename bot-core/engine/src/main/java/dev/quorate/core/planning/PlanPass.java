@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /// `runbooks.guards.RunbookPass`.
 ///
 /// A new rule for all runbooks belongs here. Add it to `ADVICE` and `CHECK` too if they must obey it. Commands
-/// that are only printed arrive as a refusal, and skip this list. For those of pods, [StatefulSetGuard] itself
-/// applies `WALK` and `FOREIGN_CLUSTER_ID`. The plan that [ManualRepair] prints gets neither.
+/// that are only printed arrive as a refusal, and skip this list. [StatefulSetGuard] and [ManualRepair] apply
+/// `WALK` and `FOREIGN_CLUSTER_ID` to those themselves.
 enum PlanPass {
     /// Can refuse. Keeps a plan off a host with several members. It comes first, because no later check can tell
     /// their units apart.

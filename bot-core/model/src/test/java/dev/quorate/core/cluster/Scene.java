@@ -228,6 +228,11 @@ public final class Scene {
                 .withSchedule(SnapshotScheduleState.UNKNOWN.withChangeLog(changeLog));
     }
 
+    public Scene lineage(Lineage known) {
+        lineage = known;
+        return this;
+    }
+
     /// A minute ago the bot found that the cluster had fallen from this revision to 25.
     public Scene lostDataAt(long had) {
         var lost = new Sighting(CLUSTER, had, had + 10, AT.minusSeconds(120));
