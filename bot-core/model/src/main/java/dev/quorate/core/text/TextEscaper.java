@@ -1,14 +1,19 @@
 package dev.quorate.core.text;
 
+import com.google.common.base.CharMatcher;
 import dev.quorate.core.mask.SecretMask;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Escapes text from people and hosts, so that it cannot move a cursor, hide text or reverse the reading direction.
 /// Control, bidirectional and invisible characters become visible escapes; a tab becomes a space.
 public final class TextEscaper {
     private static final int MAX_LINE_CHARS = 4096;
     private static final int MAX_NAME_CHARS = 80;
+    private static final CharMatcher PRINTABLE_ASCII = CharMatcher.inRange(' ', '~');
+
+    private static final Pattern LINK_SIGN = Pattern.compile("(?iu):(?=//)|:(?<=mailto:)|\\.(?<=www\\.)");
 
     private TextEscaper() {}
 
@@ -25,13 +30,7 @@ public final class TextEscaper {
 
     /// Checks whether the text is all printable ASCII and needs no escaping, like nearly every log line.
     public static boolean isPrintableAscii(String text) {
-        for (var at = 0; at < text.length(); at++) {
-            var c = text.charAt(at);
-            if (c < ' ' || c > '~') {
-                return false;
-            }
-        }
-        return true;
+        return PRINTABLE_ASCII.matchesAllOf(text);
     }
 
     private static void appendEscaped(StringBuilder clean, int c) {
@@ -79,16 +78,7 @@ public final class TextEscaper {
             return text;
         }
         var clean = new StringBuilder(text.length());
-        for (var at = 0; at < text.length(); ) {
-            var after = AnsiSequences.skipSequence(text, at);
-            if (after > at) {
-                at = after;
-                continue;
-            }
-            var c = text.codePointAt(at);
-            appendVisible(clean, c);
-            at += Character.charCount(c);
-        }
+        AnsiSequences.removeFrom(text).codePoints().forEach(c -> appendVisible(clean, c));
         return clean.toString();
     }
 
@@ -116,20 +106,7 @@ public final class TextEscaper {
 
     /// Breaks up bare addresses and names, which chats would turn into links. They stay readable.
     public static String breakLinks(String text) {
-        var safe = new StringBuilder(text.length());
-        for (var at = 0; at < text.length(); at++) {
-            var c = text.charAt(at);
-            var colon = c == ':' && (text.startsWith("//", at + 1) || text.regionMatches(true, at - 6, "mailto", 0, 6));
-            var dot = c == '.' && text.regionMatches(true, at - 3, "www", 0, 3);
-            if (c == '@') {
-                safe.append("(at)");
-            } else if (colon || dot) {
-                safe.append('[').append(c).append(']');
-            } else {
-                safe.append(c);
-            }
-        }
-        return safe.toString();
+        return LINK_SIGN.matcher(text).replaceAll("[$0]").replace("@", "(at)");
     }
 
     private static void appendVisible(StringBuilder clean, int c) {
