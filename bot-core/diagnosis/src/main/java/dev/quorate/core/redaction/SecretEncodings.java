@@ -10,7 +10,7 @@ import java.util.Map;
 /// The forms in which one of our secrets may reappear: verbatim, in JSON, in a URL, or inside base64 data.
 final class SecretEncodings {
     /// Redacting a shorter secret would hide half of every log.
-    private static final int MIN_SECRET_LENGTH = 6;
+    static final int MIN_SECRET_LENGTH = 6;
 
     /// The minimum length of a base64 form, without the characters that depend on neighboring bytes.
     private static final int SHORTEST_ENCODED = 8;

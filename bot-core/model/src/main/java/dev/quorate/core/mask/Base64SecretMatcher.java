@@ -1,6 +1,8 @@
 package dev.quorate.core.mask;
 
 import dev.quorate.core.mask.SecretPattern.Span;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /// Finds base64 words that decode to plain text with a secret in it: a Kubernetes secret, a header, a dump. Decodes
@@ -41,26 +43,12 @@ final class Base64SecretMatcher {
 
     /// Returns null if the word does not decode to plain text.
     private static @Nullable String decodeText(String text, int from, int to) {
-        var plain = new StringBuilder((to - from) * 3 / 4);
-        var bits = 0;
-        var count = 0;
-        for (var at = from; at < to; at++) {
-            var digit = digitValue(text.charAt(at));
-            if (digit < 0) {
-                return null;
-            }
-            bits = ((bits << 6) | digit) & 0xffff;
-            count += 6;
-            if (count >= 8) {
-                count -= 8;
-                var c = (bits >> count) & 0xff;
-                if (!isPrintable(c)) {
-                    return null;
-                }
-                plain.append((char) c);
-            }
-        }
-        return plain.toString();
+        // A single last digit has too few bits for a byte, and the decoder would refuse it.
+        var digits = text.substring(from, (to - from) % 4 == 1 ? to - 1 : to)
+                .replace('-', '+')
+                .replace('_', '/');
+        var plain = new String(Base64.getDecoder().decode(digits), StandardCharsets.ISO_8859_1);
+        return plain.chars().allMatch(Base64SecretMatcher::isPrintable) ? plain : null;
     }
 
     private static boolean isPrintable(int c) {
