@@ -5,6 +5,7 @@ import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
@@ -153,6 +154,10 @@ abstract class KeeperStories {
 
     SnapshotCatalog catalog() {
         return new SnapshotCatalog(
-                folder.snapshots(), snapshotScheduler.scheduleState(PROD).offSite(), Lineage.UNKNOWN, clock.now());
+                folder.snapshots(),
+                snapshotScheduler.scheduleState(PROD).offSite(),
+                ChangeLogState.OFF,
+                Lineage.UNKNOWN,
+                clock.now());
     }
 }

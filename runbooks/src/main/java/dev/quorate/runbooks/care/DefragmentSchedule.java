@@ -201,7 +201,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         return refusals.refuseIf(
                 row.in(version) && !now.health().isFull(),
                 RefusalCode.UNSUPPORTED_VERSION,
-                "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
+                row.describeIn(version),
                 Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
                         + " release, one member at a time."));
     }

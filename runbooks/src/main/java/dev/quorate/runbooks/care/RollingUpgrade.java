@@ -142,7 +142,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                 .max(Comparator.comparing(bug -> bug.next(version).orElseThrow()))
                 .map(bug -> refusals.refuse(
                         RefusalCode.UNSUPPORTED_VERSION,
-                        "etcd " + version + " " + bug.effect() + " (" + bug.source() + ").",
+                        bug.describeIn(version),
                         Remedy.beforeAskingAgain(
                                 "First install etcd " + bug.next(version).orElseThrow()
                                         + " or a later " + VersionStep.line(version)

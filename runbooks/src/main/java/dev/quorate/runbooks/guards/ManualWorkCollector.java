@@ -10,7 +10,6 @@ import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.remedy.Remedy;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -52,11 +51,7 @@ final class ManualWorkCollector {
                     var cures = new ArrayList<>(first.remedy().cures());
                     cures.add(more.getFirst().withPrefix(reason));
                     cures.addAll(more.subList(1, more.size()));
-                    return new Refusal(
-                            first.code(),
-                            first.what(),
-                            first.why(),
-                            first.remedy().withCures(List.copyOf(cures)));
+                    return first.withRemedy(first.remedy().withCures(cures));
                 })
                 .orElse(first);
     }

@@ -110,7 +110,7 @@ public final class VersionHazards {
         return RefusalFactory.forRequest(now.ask())
                 .refuse(
                         RefusalCode.UNSUPPORTED_VERSION,
-                        "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
+                        row.describeIn(version),
                         Remedy.beforeAskingAgain("The cluster is healthy, so there is time to avoid this bug."
                                 + " First install the newest " + version.major() + "." + version.minor()
                                 + " release, one member at a time."));

@@ -19,17 +19,7 @@ import java.util.stream.Stream;
 ///
 /// Joining compares only peer URLs and needs unique names, so all other members are named by their ids. A member that
 /// was added at the host's address and has never started is the host itself.
-public final class HostFileRenderer {
-    private final ClusterState seen;
-    private final ClusterHealth.Clear health;
-    private final NewHost host;
-
-    private HostFileRenderer(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
-        this.seen = seen;
-        this.health = health;
-        this.host = host;
-    }
-
+public record HostFileRenderer(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
     /// A rendering, or why there is none.
     public sealed interface Result {}
 

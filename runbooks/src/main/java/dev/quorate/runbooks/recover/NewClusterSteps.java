@@ -314,16 +314,7 @@ record NewClusterSteps(
     }
 
     private Step enableStep(EtcdHost place, Genesis genesis) {
-        var usual = HostSteps.enableUnit(place);
-        return new Step(
-                usual.title(),
-                Risk.DISASTER,
-                usual.target(),
-                holdsWalCheck(place, genesis),
-                usual.action(),
-                usual.after(),
-                usual.undo(),
-                usual.waitSeconds());
+        return HostSteps.enableUnit(place).withRisk(Risk.DISASTER).withBefore(holdsWalCheck(place, genesis));
     }
 
     /// The undo disables before it masks: a mask hides whether a boot starts the unit.

@@ -127,10 +127,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 BotCommand.restoreKeys(KeyPattern.ALL, lost.getFirst().command().object()));
         var cures = refusal.remedy().cures().stream()
                 .map(cure -> cure.withPrefix("Or restore the whole cluster yourself. "));
-        return new Refusal(
-                refusal.code(),
-                refusal.what(),
-                refusal.why(),
+        return refusal.withRemedy(
                 Remedy.of(Stream.concat(Stream.of(keys), cures).toList()));
     }
 

@@ -193,9 +193,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
     }
 
     private boolean isLeader(Launcher place) {
-        return findStatus(place)
-                .filter(own -> own.memberId().equals(own.leader()))
-                .isPresent();
+        return findStatus(place).filter(own -> own.isLeader()).isPresent();
     }
 
     private Optional<EndpointView.Status> findStatus(Launcher place) {

@@ -4,7 +4,6 @@ import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.assessment.health.DataComparison;
 import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.assessment.safety.Guard;
-import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.cluster.members.Url;
@@ -48,9 +47,8 @@ final class ReplacementGuards {
     /// Refuses for a host whose member was removed by hand, and says how to bring that member back.
     static Optional<Refusal> refuseRemovedMember(PlanContext now, Target target) {
         var refusals = new RefusalFactory("I planned nothing for `" + target + "`.");
-        return now.seen().hosts().stream()
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
+        return now.seen()
+                .reachedHosts()
                 .filter(host -> host.address().value().equals(target.word())
                         || host.facts().hostName().equalsIgnoreCase(target.word()))
                 .findFirst()

@@ -94,16 +94,6 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
                 remarks.build(),
                 steps);
         // The run begins in the state that was really seen, with the stray answering.
-        return new Plan(
-                plan.title(),
-                ask,
-                plan.clusterId(),
-                plan.versions(),
-                plan.observedAt(),
-                Fingerprint.of(seen),
-                plan.start(),
-                plan.focus(),
-                plan.remarks(),
-                plan.steps());
+        return plan.withAsk(ask).withFingerprint(Fingerprint.of(seen));
     }
 }

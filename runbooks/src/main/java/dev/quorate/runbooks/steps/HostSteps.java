@@ -369,38 +369,31 @@ public final class HostSteps {
     }
 
     public static Step enableUnit(EtcdHost place) {
-        var at = place.address();
-        var unit = place.unit().name();
-        return new Step(
-                place.launcher().bootTitle(true),
-                Risk.CHANGING,
-                at.value(),
-                new Check.Anything(),
-                new Action.Enable(at, unit),
-                new HostCheck.Enabled(at, unit, true),
-                new Undo.By(
-                        "disable etcd on " + at,
-                        List.of(new Action.Disable(at, unit)),
-                        new HostCheck.Enabled(at, unit, false)),
-                30);
+        return setEnabled(place, true, Risk.CHANGING);
     }
 
     /// Keeps a boot from bringing back a removed member. It must come before the mask, which hides whether a
     /// boot would start the unit.
     public static Step disableUnit(EtcdHost place, Risk risk) {
+        return setEnabled(place, false, risk);
+    }
+
+    private static Step setEnabled(EtcdHost place, boolean enabled, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
+        Action enable = new Action.Enable(at, unit);
+        Action disable = new Action.Disable(at, unit);
         return new Step(
-                place.launcher().bootTitle(false),
+                place.launcher().bootTitle(enabled),
                 risk,
                 at.value(),
                 new Check.Anything(),
-                new Action.Disable(at, unit),
-                new HostCheck.Enabled(at, unit, false),
+                enabled ? enable : disable,
+                new HostCheck.Enabled(at, unit, enabled),
                 new Undo.By(
-                        "enable etcd on " + at,
-                        List.of(new Action.Enable(at, unit)),
-                        new HostCheck.Enabled(at, unit, true)),
+                        (enabled ? "disable" : "enable") + " etcd on " + at,
+                        List.of(enabled ? disable : enable),
+                        new HostCheck.Enabled(at, unit, !enabled)),
                 30);
     }
 

@@ -85,9 +85,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     public Map<Address, String> hostNames() {
-        return seen.hosts().stream()
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
+        return seen.reachedHosts()
                 .collect(Collectors.toMap(
                         HostView.Reached::address, host -> host.facts().hostName()));
     }

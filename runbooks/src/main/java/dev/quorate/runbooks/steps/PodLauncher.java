@@ -212,15 +212,7 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
 
     /// The guards allow work on a cluster without quorum only under the risk DISASTER.
     static Step forRebuild(Step step) {
-        return new Step(
-                step.title(),
-                Risk.DISASTER,
-                step.target(),
-                step.before(),
-                step.action(),
-                step.after(),
-                step.undo(),
-                step.waitSeconds());
+        return step.withRisk(Risk.DISASTER);
     }
 
     @Override

@@ -10,29 +10,13 @@ import java.util.stream.Stream;
 
 /// A command of the grammar, for chats that offer forms: its name, its fields, and the sentence built from them. Only
 /// that sentence is parsed, so a form means the same as the typed command.
-public final class CommandForm {
+public record CommandForm(CommandDefinition command) {
     private static final FormField CLUSTER_FIELD = FormField.of("cluster", Phrase.Kind.CLUSTER, false);
     private static final FormField REASON_FIELD = FormField.of("reason", Phrase.Kind.REASON, false);
-
-    private final CommandDefinition command;
-
-    CommandForm(CommandDefinition command) {
-        this.command = command;
-    }
 
     /// Returns the command's leading words: `replace member`.
     public String leadingWords() {
         return command.leadingWords();
-    }
-
-    /// Returns the command as help prints it: `replace member X`.
-    public String usage() {
-        return command.phrase().usage();
-    }
-
-    /// Returns its heading in the help.
-    public String helpHeading() {
-        return command.helpHeading();
     }
 
     public String summary() {

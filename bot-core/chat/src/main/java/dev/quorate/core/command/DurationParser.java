@@ -19,27 +19,17 @@ public final class DurationParser {
     /// Letter case is otherwise ignored, and configurations with `5M`, `10M` or `30M` for minutes must still load.
     private static final Pattern AMBIGUOUS_MONTHS = Pattern.compile("0*([1-46-9]|11|12) *M");
 
-    private static final Map<String, Integer> NUMBER_WORDS = Map.of(
-            "(?:one|an?(?= (?:hour|day|week)))",
-            1,
-            "(?:two|couple(?: of)?)",
-            2,
-            "three",
-            3,
-            "four",
-            4,
-            "five",
-            5,
-            "six",
-            6,
-            "ten",
-            10,
-            "fifteen",
-            15,
-            "twenty",
-            20,
-            "thirty",
-            30);
+    private static final Map<String, Integer> NUMBER_WORDS = Map.ofEntries(
+            Map.entry("(?:one|an?(?= (?:hour|day|week)))", 1),
+            Map.entry("(?:two|couple(?: of)?)", 2),
+            Map.entry("three", 3),
+            Map.entry("four", 4),
+            Map.entry("five", 5),
+            Map.entry("six", 6),
+            Map.entry("ten", 10),
+            Map.entry("fifteen", 15),
+            Map.entry("twenty", 20),
+            Map.entry("thirty", 30));
 
     private DurationParser() {}
 

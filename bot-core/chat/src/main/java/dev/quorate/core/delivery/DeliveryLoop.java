@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.channel.UnstoredSender;
@@ -218,7 +219,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
 
     private Duration waitTime(Instant next) {
         var most = monotonicClock.now().plus(POLL_INTERVAL);
-        return Duration.between(monotonicClock.now(), next.isBefore(most) ? next : most);
+        return Duration.between(monotonicClock.now(), Comparators.min(next, most));
     }
 
     private static void await(Semaphore wakeUp, Duration atMost) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.quorate.core.incident;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -39,7 +40,7 @@ public sealed interface IncidentEvent {
 
         /// When this state began. That is never before `earliest`, the start of the state that it ends.
         public Instant findStart(Instant recorded, Instant earliest) {
-            return since.map(seen -> seen.isBefore(earliest) ? earliest : seen).orElse(recorded);
+            return since.map(seen -> Comparators.max(seen, earliest)).orElse(recorded);
         }
 
         /// Whether they differ at most in the figures of their findings.

@@ -1,5 +1,6 @@
 package dev.quorate.core.network;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ public final class RateLimiter {
             startsWithoutBurst = false;
         }
         var credit = refillInterval.multipliedBy((long) burst - reserve - 1);
-        return laterOf(bucketFullAt.isAfter(now.plus(credit)) ? bucketFullAt.minus(credit) : now, blockedUntil);
+        return Comparators.max(bucketFullAt.isAfter(now.plus(credit)) ? bucketFullAt.minus(credit) : now, blockedUntil);
     }
 
     /// Takes back a call that was counted and not made.
@@ -79,14 +80,10 @@ public final class RateLimiter {
 
     /// Blocks calls until this time, at the request of the service.
     public synchronized void blockUntil(Instant until) {
-        blockedUntil = laterOf(until, blockedUntil);
+        blockedUntil = Comparators.max(until, blockedUntil);
     }
 
     private void takeToken(Instant now) {
-        bucketFullAt = laterOf(bucketFullAt, now).plus(refillInterval);
-    }
-
-    private static Instant laterOf(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
+        bucketFullAt = Comparators.max(bucketFullAt, now).plus(refillInterval);
     }
 }

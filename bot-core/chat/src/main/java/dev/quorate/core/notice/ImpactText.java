@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
@@ -20,7 +21,7 @@ record ImpactText(Incident incident, List<RunRecap> runs, TimeFormat times) {
     /// `end` is empty while it lasts.
     private record Period(Service service, Instant start, Optional<Instant> end) {
         Period endAt(Instant at) {
-            return new Period(service, start, end.or(() -> Optional.of(at.isBefore(start) ? start : at)));
+            return new Period(service, start, end.or(() -> Optional.of(Comparators.max(at, start))));
         }
 
         Duration length() {

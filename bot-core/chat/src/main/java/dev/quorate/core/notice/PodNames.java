@@ -3,7 +3,6 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
-import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.remedy.BotCommand;
 import java.util.List;
@@ -60,30 +59,11 @@ public record PodNames(List<Address> examples) {
 
     /// Returns the plan with these names in its titles, and a remark on what they stand for. Its digest covers both.
     public Plan addTo(Plan plan) {
-        var renamed = new Plan(
-                shorten(plan.title()),
-                plan.ask(),
-                plan.clusterId(),
-                plan.versions(),
-                plan.observedAt(),
-                plan.fingerprint(),
-                plan.start(),
-                plan.focus(),
-                plan.remarks(),
-                plan.steps().stream().map(this::shortenTitle).toList());
-        return renamed.withMoreRemarks(examples.stream().map(PodNames::toRemark).toList());
-    }
-
-    private Step shortenTitle(Step step) {
-        return new Step(
-                shorten(step.title()),
-                step.risk(),
-                step.target(),
-                step.before(),
-                step.action(),
-                step.after(),
-                step.undo(),
-                step.waitSeconds());
+        return plan.withTitle(shorten(plan.title()))
+                .withSteps(plan.steps().stream()
+                        .map(step -> step.withTitle(shorten(step.title())))
+                        .toList())
+                .withMoreRemarks(examples.stream().map(PodNames::toRemark).toList());
     }
 
     private static Remark toRemark(Address example) {

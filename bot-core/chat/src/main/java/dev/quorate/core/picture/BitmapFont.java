@@ -1,5 +1,6 @@
 package dev.quorate.core.picture;
 
+import com.google.common.io.Resources;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,13 +54,9 @@ final class BitmapFont {
     }
 
     private static BitmapFont loadResource(String name) {
-        try (var file = BitmapFont.class.getResourceAsStream(name)) {
-            if (file == null) {
-                throw new IllegalStateException(name + " is not in the jar");
-            }
-            try (var unpacked = new DataInputStream(new GZIPInputStream(file))) {
-                return new BitmapFont(unpacked);
-            }
+        try (var file = Resources.getResource(BitmapFont.class, name).openStream();
+                var unpacked = new DataInputStream(new GZIPInputStream(file))) {
+            return new BitmapFont(unpacked);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + name, e);
         }

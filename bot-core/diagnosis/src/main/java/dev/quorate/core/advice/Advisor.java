@@ -162,7 +162,7 @@ public final class Advisor {
                 || repeatsWorkOnPods(advice.nextStep(), cures)
                 || advice.nextStep().stream().anyMatch(cure -> cure.startsAnyOf(held))
                 || cures.stream().anyMatch(cure -> isSameCure(advice.nextStep().getFirst(), cure))) {
-            return new Refusal(refusal.code(), refusal.what(), refusal.why(), own);
+            return refusal.withRemedy(own);
         }
         var cause = advice.first()
                 .map(Finding::summary)
@@ -170,8 +170,7 @@ public final class Advisor {
         var opening = Stream.concat(cause.stream(), advice.describeFirstHost().stream())
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
-        return new Refusal(
-                refusal.code(), refusal.what(), refusal.why(), own.followedBy(prependText(opening, advice.nextStep())));
+        return refusal.withRemedy(own.followedBy(prependText(opening, advice.nextStep())));
     }
 
     /// Returns why this command would be refused now.

@@ -1,5 +1,6 @@
 package dev.quorate.core.clienterror;
 
+import dev.quorate.core.annotation.Copyable;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 /// - `facts`: what an answer shows of the cluster
 /// - `codes`: the findings that can cause it. If there is one, its cure is advised in place of `cure`.
 /// - `change`: a change of etcd's settings that helps if `cure` does not; may be empty
+@Copyable
 public record ClientError(
         String name,
         List<String> signs,
@@ -18,7 +20,8 @@ public record ClientError(
         List<ErrorFact> facts,
         List<String> codes,
         String cure,
-        String change) {
+        String change)
+        implements ClientErrorBuilder.With {
     enum Kind {
         /// Only the client's request is at fault.
         REQUEST,
@@ -42,25 +45,24 @@ public record ClientError(
     }
 
     ClientError or(String... more) {
-        var all = Stream.concat(signs.stream(), Stream.of(more)).toList();
-        return new ClientError(name, all, kind, meaning, facts, codes, cure, change);
+        return withSigns(Stream.concat(signs.stream(), Stream.of(more)).toList());
     }
 
     /// Replaces the signs, for a name that would match too much.
     ClientError onlyAs(String... others) {
-        return new ClientError(name, List.of(others), kind, meaning, facts, codes, cure, change);
+        return withSigns(List.of(others));
     }
 
     ClientError withShownFacts(ErrorFact... shown) {
-        return new ClientError(name, signs, kind, meaning, List.of(shown), codes, cure, change);
+        return withFacts(List.of(shown));
     }
 
     ClientError causedBy(String... ids) {
-        return new ClientError(name, signs, kind, meaning, facts, List.of(ids), cure, change);
+        return withCodes(List.of(ids));
     }
 
     ClientError orChange(String sentences) {
-        return new ClientError(name, signs, kind, meaning, facts, codes, cure, sentences);
+        return withChange(sentences);
     }
 
     boolean followsOutage() {

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.cluster.logs.LogPattern;
@@ -11,7 +12,6 @@ import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,8 +59,7 @@ record BrokenLink(ObservedMember from, ObservedMember to, Optional<LogLine> fail
     }
 
     private static Instant findLastStart(ObservedMember one, ObservedMember other) {
-        return Collections.max(
-                List.of(one.startedAt().orElseThrow(), other.startedAt().orElseThrow()));
+        return Comparators.max(one.startedAt().orElseThrow(), other.startedAt().orElseThrow());
     }
 
     /// One sample may have caught a moment, and a line outlasts its fault, so it takes two signs. Behind a new

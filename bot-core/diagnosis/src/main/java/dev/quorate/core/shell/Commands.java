@@ -32,14 +32,6 @@ public final class Commands {
 
     private Commands() {}
 
-    /// Returns the commands of a whole step: the action, then those that show its result. `via` is a healthy endpoint
-    /// for etcdctl, and `generation` is that of the members.
-    public static List<String> of(Step step, Url via, Generation generation) {
-        var endpoints = new StepEndpoints(via, List.of(), StepEndpoints.like(via));
-        var action = commandsForAction(step.action(), new EtcdctlCommands(via, generation), List.of(step));
-        return withCheck(step.changes() ? action : List.of(), step, endpoints, generation);
-    }
-
     /// Returns the step's commands, plus those for a start lock and for a WAL directory of its own. Another member
     /// takes the place of `via` while that one does not serve.
     public static List<String> of(Plan plan, Step step, Url via) {

@@ -117,8 +117,6 @@ public record ReleaseReport(String text, String advice) {
         if (bugs.size() > MAX_NAMED_BUGS) {
             return List.of("etcd " + version + " has " + bugs.size() + " known bugs that " + newest + " has fixed.");
         }
-        return bugs.stream()
-                .map(bug -> "etcd " + version + " " + bug.effect() + " (" + bug.source() + ").")
-                .toList();
+        return bugs.stream().map(bug -> bug.describeIn(version)).toList();
     }
 }

@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.versions.VersionEffect;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.remedy.BotCommand;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.text.Amounts;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,11 +77,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         var steps = listV2Steps();
         return steps.isEmpty()
                 ? refusal
-                : new Refusal(
-                        refusal.code(),
-                        refusal.what(),
-                        refusal.why(),
-                        String.join(" ", steps) + " " + refusal.instead());
+                : refusal.withRemedy(Remedy.byHand(String.join(" ", steps) + " " + refusal.instead()));
     }
 
     private List<String> listV2Steps() {

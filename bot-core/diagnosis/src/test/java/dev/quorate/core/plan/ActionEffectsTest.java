@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.hosts.Container;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
-import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.shell.Commands;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -28,6 +27,7 @@ final class ActionEffectsTest {
     void every_action_that_starts_a_unit_declares_it_for_the_gate() {
         var starting = samples(Action.class)
                 .filter(action -> Commands.of(
+                                Plans.replace(),
                                 new Step(
                                         "",
                                         Risk.CHANGING,
@@ -37,8 +37,7 @@ final class ActionEffectsTest {
                                         new Check.Anything(),
                                         new Undo.NotNeeded(),
                                         1),
-                                Scene.client(1),
-                                Generation.V3)
+                                Scene.client(1))
                         .stream()
                         .anyMatch(line -> line.matches(".*systemctl [^;]*start [^;]*unit-.*")))
                 .toList();

@@ -42,8 +42,8 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RequestPlanner;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.KeyWorkQueue;
-import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.chat.ChatPort;
 import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.chat.MessageHandler;
@@ -86,7 +86,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -467,13 +466,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         watch.close();
         threads.shutdownNow();
         keyWork.close();
-        try {
-            if (!threads.awaitTermination(
-                    NetworkDeadline.of(TERMINATION_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("something is still being answered while I close");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.after(TERMINATION_TIMEOUT).awaitTermination(threads)) {
+            LOG.warn("something is still being answered while I close");
         }
     }
 }

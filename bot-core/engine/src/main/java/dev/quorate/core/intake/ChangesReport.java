@@ -1,5 +1,6 @@
 package dev.quorate.core.intake;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.changelog.ChangeEntry;
 import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
@@ -87,7 +88,7 @@ public record ChangesReport(
         if (to.isBefore(from)) {
             return reportNothing("The end, " + Utc.day(to) + ", is before the start, " + Utc.day(from) + ".");
         }
-        var end = to.isAfter(now) ? now : to;
+        var end = Comparators.min(to, now);
         var query = new ChangeQuery(wanted(), question.kinds(), plansByRevision);
         var readable = ChangeLogState.OFF;
         var logged = ChangeSummary.EMPTY;

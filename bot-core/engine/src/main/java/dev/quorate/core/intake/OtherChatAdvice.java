@@ -7,6 +7,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.chat.People;
 import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.remedy.Remedy;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.ApproverVerifier;
@@ -113,7 +114,6 @@ public record OtherChatAdvice(RoomDirectory rooms, People people, Notifier notif
     }
 
     private static Refusal withAdvice(Refusal refusal, String advice) {
-        return new Refusal(
-                refusal.code(), refusal.what(), refusal.why(), refusal.instead() + " If that fails, " + advice);
+        return refusal.withRemedy(Remedy.byHand(refusal.instead() + " If that fails, " + advice));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.intake;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.RunId;
@@ -64,6 +65,6 @@ public final class PlanExpiry {
             return origin.elapsed().plus(most);
         }
         var left = Duration.between(clock.now(), request.expires());
-        return clock.elapsed().plus(left.compareTo(most) < 0 ? left : most);
+        return clock.elapsed().plus(Comparators.min(left, most));
     }
 }

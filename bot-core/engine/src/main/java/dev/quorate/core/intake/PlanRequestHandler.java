@@ -131,7 +131,7 @@ public record PlanRequestHandler(
                 .filter(RebootWarning::isAboutLastVotes)
                 .map(warning -> warning.headline() + " ")
                 .collect(Collectors.joining());
-        return new Refusal(refusal.code(), lead + refusal.what(), refusal.why(), refusal.remedy());
+        return refusal.withWhat(lead + refusal.what());
     }
 
     private void explainRefusal(IncomingMessage incoming, Refusal refusal, RunQueue queue, ClusterState observed) {

@@ -53,9 +53,9 @@ public sealed interface ClusterOverlap {
     }
 
     private static Optional<ClusterOverlap> findSharedEtcd(ClusterState one, ClusterState other) {
-        return reachedHosts(one)
+        return one.reachedHosts()
                 .filter(host -> hostsMember(one, host))
-                .flatMap(host -> reachedHosts(other)
+                .flatMap(host -> other.reachedHosts()
                         .filter(its -> hostsMember(other, its) && isSameEtcd(host, its))
                         .<ClusterOverlap>map(_ -> new Same("both have the etcd on " + host.address())))
                 .findFirst();
@@ -88,8 +88,8 @@ public sealed interface ClusterOverlap {
 
     /// Whether two different machines go by one name, or hold the log of one member.
     private static boolean hasClonedHosts(ClusterState one, ClusterState other) {
-        return reachedHosts(one)
-                .anyMatch(host -> reachedHosts(other)
+        return one.reachedHosts()
+                .anyMatch(host -> other.reachedHosts()
                         .filter(its -> !isSameMachine(host, its))
                         .anyMatch(its -> host.address().equals(its.address())
                                 || (host.wal().isPresent() && host.wal().equals(its.wal()))));
@@ -121,8 +121,8 @@ public sealed interface ClusterOverlap {
     private static boolean shareNoClusterId(ClusterState one, ClusterState other) {
         return areDisjoint(clusterIds(one), clusterIds(other))
                 || (Collections.disjoint(clusterIds(one), clusterIds(other))
-                        && reachedHosts(one).findAny().isPresent()
-                        && reachedHosts(other).findAny().isPresent());
+                        && one.reachedHosts().findAny().isPresent()
+                        && other.reachedHosts().findAny().isPresent());
     }
 
     private static boolean areDisjoint(Set<ClusterId> one, Set<ClusterId> other) {
@@ -134,12 +134,8 @@ public sealed interface ClusterOverlap {
     }
 
     private static Set<ClusterId> clusterIds(ClusterState seen) {
-        var inLogs = reachedHosts(seen).flatMap(host -> host.wal().stream()).map(WalIdentity::cluster);
+        var inLogs = seen.reachedHosts().flatMap(host -> host.wal().stream()).map(WalIdentity::cluster);
         return Stream.concat(answeringIds(seen).stream(), inLogs).collect(Collectors.toSet());
-    }
-
-    private static Stream<HostView.Reached> reachedHosts(ClusterState seen) {
-        return seen.hosts().stream().filter(HostView.Reached.class::isInstance).map(HostView.Reached.class::cast);
     }
 
     private static Optional<String> dataPath(HostView.Reached host) {

@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.endpoints.EndpointView;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.members.Member;
 import dev.quorate.core.cluster.members.MemberId;
-import dev.quorate.core.cluster.pods.PodRepairFacts;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.cluster.versions.Generation;
 import dev.quorate.core.cluster.versions.Version;
@@ -53,13 +52,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
             return host;
         }
         var real = pod.repair();
-        var repair = new PodRepairFacts(
-                Optional.of(real.shellImage()),
-                real.usualImage(),
-                real.isHoldSeen(),
-                real.containers(),
-                real.shellImage(),
-                Optional.of(""));
+        var repair = real.withHelperImage(Optional.of(real.shellImage())).withHookScript(Optional.of(""));
         return withOwnerAndData(
                 host, new HostView.Pod(pod.withRepair(repair)), host.facts().data());
     }

@@ -70,17 +70,9 @@ final class StatefulSetGuard {
         var why = Remark.note(
                 "I have never seen this cluster serve, so I must read its volumes before I can plan the recovery."
                         + " This plan stops nothing. Ask again when it is done.");
-        return new Plan(
-                "read the volumes of " + plan.ask().cluster(),
-                plan.ask(),
-                plan.clusterId(),
-                plan.versions(),
-                plan.observedAt(),
-                plan.fingerprint(),
-                plan.start(),
-                plan.focus(),
-                new Remarks(List.of(why)),
-                helpers);
+        return plan.withTitle("read the volumes of " + plan.ask().cluster())
+                .withRemarks(new Remarks(List.of(why)))
+                .withSteps(helpers);
     }
 
     /// A plan that changes no pod, such as the promotion of a learner, needs no Role. Pasted commands have no guards,

@@ -1,12 +1,11 @@
 package dev.quorate.core.recording;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.ForwardingClock;
 import dev.quorate.core.port.store.AuditRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 
 /// A clock whose `retentionTime` follows the bot's uptime, so that a wrong wall clock deletes nothing.
 ///
@@ -32,7 +31,7 @@ public final class RetentionClock implements ForwardingClock {
             if (wallTime.isBefore(next)) {
                 return startingAt(wallTime, wallTime);
             }
-            var lead = Collections.min(List.of(leastLead, Duration.between(next, wallTime)));
+            var lead = Comparators.min(leastLead, Duration.between(next, wallTime));
             return observed.plus(uptime).compareTo(CATCH_UP_INTERVAL) < 0
                     ? new State(next, observed.plus(uptime), lead)
                     : startingAt(next.plus(lead), wallTime);

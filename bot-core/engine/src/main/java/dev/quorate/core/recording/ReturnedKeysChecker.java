@@ -1,5 +1,6 @@
 package dev.quorate.core.recording;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.backups.RestoreReach;
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.assessment.health.ClusterHealth;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,7 +126,7 @@ public final class ReturnedKeysChecker {
             Thread.currentThread().interrupt();
         } finally {
             var pause = clock.elapsed().minus(began).multipliedBy(PAUSE_FACTOR);
-            pausedUntil.put(seen.name(), clock.elapsed().plus(Collections.min(List.of(pause, LIMIT))));
+            pausedUntil.put(seen.name(), clock.elapsed().plus(Comparators.min(pause, LIMIT)));
         }
         return false;
     }

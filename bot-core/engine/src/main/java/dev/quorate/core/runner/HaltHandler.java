@@ -296,9 +296,7 @@ record HaltHandler(
     }
 
     private static Map<String, String> explainUnreached(ClusterState seen) {
-        return seen.hosts().stream()
-                .filter(HostView.Unreached.class::isInstance)
-                .map(HostView.Unreached.class::cast)
+        return seen.unreachedHosts()
                 .collect(
                         Collectors.toMap(host -> host.address().value(), HostView.Unreached::why, (first, _) -> first));
     }

@@ -18,15 +18,7 @@ import java.util.Optional;
 
 /// Walks through a plan before anybody sees it. The runner's own guards judge the state that is predicted before each
 /// step, and a plan that they would halt is refused. Pure.
-public final class PlanWalk {
-    private final Plan plan;
-    private final ClusterState seen;
-
-    private PlanWalk(Plan plan, ClusterState seen) {
-        this.plan = plan;
-        this.seen = seen;
-    }
-
+public record PlanWalk(Plan plan, ClusterState seen) {
     /// `seen` is the observation that the plan was made from.
     public static Planned refuseIfItWouldHalt(Planned planned, ClusterState seen) {
         return planned instanceof Plan plan ? new PlanWalk(plan, seen).walk() : planned;

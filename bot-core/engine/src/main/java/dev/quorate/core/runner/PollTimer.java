@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 
@@ -36,7 +37,7 @@ public final class PollTimer {
     Duration nextPause() {
         var next = pause;
         var longer = pause.multipliedBy(3).dividedBy(2);
-        pause = longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer;
+        pause = Comparators.min(longer, MAX_PAUSE);
         return next;
     }
 }

@@ -106,15 +106,7 @@ final class RunObserver implements AutoCloseable {
 
     /// The step has acted, so what only its precondition needs is read no more.
     void moveToVerification() {
-        step = step.map(done -> new Step(
-                done.title(),
-                done.risk(),
-                done.target(),
-                new Check.Anything(),
-                done.action(),
-                done.after(),
-                done.undo(),
-                done.waitSeconds()));
+        step = step.map(done -> done.withBefore(new Check.Anything()));
     }
 
     /// Takes the observation before a step. It reads every host before the first step, and before a point of no

@@ -150,6 +150,15 @@ public record ClusterState(
         return Collections.unmodifiableList(found);
     }
 
+    /// The hosts that the bot could inspect.
+    public Stream<HostView.Reached> reachedHosts() {
+        return hosts.stream().filter(HostView.Reached.class::isInstance).map(HostView.Reached.class::cast);
+    }
+
+    public Stream<HostView.Unreached> unreachedHosts() {
+        return hosts.stream().filter(HostView.Unreached.class::isInstance).map(HostView.Unreached.class::cast);
+    }
+
     /// Returns the endpoints that have read through a quorum.
     public List<EndpointView.Answered> servingEndpoints() {
         return answered().stream().filter(EndpointView.Answered::isServing).toList();

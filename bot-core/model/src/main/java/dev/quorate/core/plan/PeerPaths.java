@@ -25,13 +25,7 @@ import java.util.stream.Stream;
 ///
 /// Two members with their data need only one direction, since each answers over the other's connection. A newcomer
 /// needs both.
-public final class PeerPaths {
-    private final List<Link> links;
-
-    private PeerPaths(List<Link> links) {
-        this.links = links;
-    }
-
+public record PeerPaths(List<Link> links) {
     /// `host` is empty if the bot has no login there.
     private record Peer(Url url, Optional<Address> host, boolean hidesItsPort) {}
 

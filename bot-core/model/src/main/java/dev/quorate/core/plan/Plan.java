@@ -1,5 +1,6 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.assessment.safety.Arithmetic;
 import dev.quorate.core.assessment.safety.Change;
 import dev.quorate.core.cluster.hosts.HostFocus;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 /// - `start`: who votes and who is healthy before the first step
 /// - `focus`: the hosts that the plan works on
 /// - `remarks`: what the approver must know and the steps do not show
+@Copyable
 public record Plan(
         String title,
         Ask ask,
@@ -32,7 +34,7 @@ public record Plan(
         List<HostFocus> focus,
         Remarks remarks,
         List<Step> steps)
-        implements Planned {
+        implements Planned, PlanBuilder.With {
     public Plan {
         focus = List.copyOf(focus);
         steps = List.copyOf(steps);
@@ -59,16 +61,7 @@ public record Plan(
     }
 
     public Plan askedBy(String person) {
-        var other = new Ask(ask.runbook(), ask.cluster(), ask.slots(), ask.reason(), person);
-        return new Plan(title, other, clusterId, versions, observedAt, fingerprint, start, focus, remarks, steps);
-    }
-
-    public Plan withRemarks(Remarks other) {
-        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, other, steps);
-    }
-
-    public Plan withSteps(List<Step> other) {
-        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, remarks, other);
+        return withAsk(new Ask(ask.runbook(), ask.cluster(), ask.slots(), ask.reason(), person));
     }
 
     /// What is known of the host that the step works on; empty for a step on the cluster.

@@ -1,9 +1,12 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.remedy.Remedy;
 
 /// An expected refusal: what was not done and why, in whole sentences, and what the reader can do next.
-public record Refusal(RefusalCode code, String what, String why, Remedy remedy) implements Planned {
+@Copyable
+public record Refusal(RefusalCode code, String what, String why, Remedy remedy)
+        implements Planned, RefusalBuilder.With {
     /// For a remedy that holds no command which asks for a plan.
     public Refusal(RefusalCode code, String what, String why, String instead) {
         this(code, what, why, Remedy.byHand(instead));

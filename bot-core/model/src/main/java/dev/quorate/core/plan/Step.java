@@ -1,17 +1,19 @@
 package dev.quorate.core.plan;
 
+import com.google.common.collect.Comparators;
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.assessment.hosts.VersionStep;
 import dev.quorate.core.cluster.versions.Version;
-import java.util.Collections;
-import java.util.List;
 
 /// One step of a plan, as data.
 ///
 /// - `target`: the host or member it works on, for cards
 /// - `before`: must hold immediately before; `after`: proves that it is done, also after a crash or a lost answer
 /// - `waitSeconds`: how long `after` may take to hold; for a step that receives data, the longest allowed stall
+@Copyable
 public record Step(
-        String title, Risk risk, String target, Check before, Action action, Check after, Undo undo, int waitSeconds) {
+        String title, Risk risk, String target, Check before, Action action, Check after, Undo undo, int waitSeconds)
+        implements StepBuilder.With {
     public Effects effects() {
         return action.effects();
     }
@@ -26,10 +28,6 @@ public record Step(
         return withUndo(new Undo.NotNeeded());
     }
 
-    public Step withUndo(Undo other) {
-        return new Step(title, risk, target, before, action, after, other, waitSeconds);
-    }
-
     /// Returns a copy that is a point of no return: once it is done, no step up to this one is undone.
     public Step sealing(String why) {
         return withUndo(new Undo.Impossible(why));
@@ -38,8 +36,7 @@ public record Step(
     /// Returns this start as the one that ends an upgrade to `version`.
     public Step finishingUpgrade(Version version) {
         var why = "the cluster is then on etcd " + VersionStep.line(version) + ", and the old version no longer starts";
-        var atLeast = Collections.max(List.of(risk, Risk.DESTRUCTIVE));
-        return new Step(title, atLeast, target, before, action, after, new Undo.Impossible(why), waitSeconds);
+        return withRisk(Comparators.max(risk, Risk.DESTRUCTIVE)).sealing(why);
     }
 
     /// Whether the step has to wait for the transfer of a database.

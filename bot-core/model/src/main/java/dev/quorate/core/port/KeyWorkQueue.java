@@ -133,10 +133,6 @@ public final class KeyWorkQueue implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        try {
-            var _ = threads.awaitTermination(NetworkDeadline.of(STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = Deadline.after(STOP_TIMEOUT).awaitTermination(threads);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.remedy;
 
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.ClusterName;
 import java.util.ArrayList;
@@ -13,7 +14,9 @@ import java.util.stream.Stream;
 /// - `caution`: what must not be done, in whole sentences; may be empty. It stays beside whatever the advisor adds, so
 ///   it must not forbid what a finding may advise, such as setting data aside
 /// - `keepStopped`: the hosts on which the caution forbids a start of etcd.
-public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> keepStopped) {
+@Copyable
+public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> keepStopped)
+        implements RemedyBuilder.With {
     private static final String ASK_AGAIN = "Then ask again.";
 
     /// How the cures relate to the command that was refused.
@@ -107,15 +110,11 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
     }
 
     public Remedy thenAskAgain() {
-        return new Remedy(Use.BEFORE_ASKING_AGAIN, caution, cures, keepStopped);
+        return withUse(Use.BEFORE_ASKING_AGAIN);
     }
 
     public Remedy asScriptOfPlan() {
-        return new Remedy(Use.RUN_ITS_PLAN, caution, cures, keepStopped);
-    }
-
-    public Remedy withCaution(String words) {
-        return new Remedy(use, words, cures, keepStopped);
+        return withUse(Use.RUN_ITS_PLAN);
     }
 
     /// Adds the caution to keep etcd stopped on this host.
@@ -137,10 +136,6 @@ public record Remedy(Use use, String caution, List<Cure> cures, Set<Address> kee
 
     private static String describeHold(Address host) {
         return "Keep etcd stopped on " + host + ".";
-    }
-
-    public Remedy withCures(List<Cure> others) {
-        return new Remedy(use, caution, others, keepStopped);
     }
 
     /// Returns this remedy with the next step of a diagnosis at its end.

@@ -1,9 +1,8 @@
 package dev.quorate.core.changelog;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.KeyChange;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /// Decides when the changes that the log lacks are given up, and how soon a new timeline may follow.
@@ -109,10 +108,9 @@ final class BacklogPolicy {
     void noteNewTimeline(Duration now) {
         if (isGivenUp) {
             var usedUpAt = now.plus(MAX_PAUSE.multipliedBy(QUICK_GAPS - 1));
-            restedAt = Collections.min(List.of(Collections.max(List.of(restedAt, now)), usedUpAt))
-                    .plus(MAX_PAUSE);
-            nextGapAt = Collections.max(
-                    List.of(now.plus(MIN_GAP_INTERVAL), restedAt.minus(MAX_PAUSE.multipliedBy(QUICK_GAPS - 1))));
+            restedAt = Comparators.min(Comparators.max(restedAt, now), usedUpAt).plus(MAX_PAUSE);
+            nextGapAt =
+                    Comparators.max(now.plus(MIN_GAP_INTERVAL), restedAt.minus(MAX_PAUSE.multipliedBy(QUICK_GAPS - 1)));
         }
         flood = Optional.empty();
         isGivenUp = false;

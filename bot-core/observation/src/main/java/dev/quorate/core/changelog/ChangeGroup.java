@@ -1,5 +1,6 @@
 package dev.quorate.core.changelog;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.keys.DeletedKeys;
 import dev.quorate.core.cluster.keys.KeyPattern;
 import dev.quorate.core.gate.keys.KeySelection;
@@ -128,8 +129,8 @@ final class ChangeGroup {
         last = next.last;
         previous = Math.max(previous, next.previous);
         created = Math.max(created, next.created);
-        at = Collections.min(List.of(at, next.at));
-        lastStart = Collections.max(List.of(lastStart, next.lastStart));
+        at = Comparators.min(at, next.at);
+        lastStart = Comparators.max(lastStart, next.lastStart);
         end = next.end;
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.changelog;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.members.Alarm;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.snapshots.ChangeLogState;
@@ -94,7 +95,7 @@ public final class ChangeLogCatalog {
                 var first = new ChangeLogState.Position(oldest.revision(), oldest.at());
                 var last = new ChangeLogState.Position(
                         end.revision(),
-                        Collections.max(List.of(end.at(), bases.getFirst().at())));
+                        Comparators.max(end.at(), bases.getFirst().at()));
                 return new ChangeLogState.Span(timeline.cluster(), first, last, bases, isGrowing);
             });
         }
@@ -198,7 +199,7 @@ public final class ChangeLogCatalog {
                 .map(one -> isAhead ? one.end().at() : one.start().at())
                 .filter(time -> !time.isAfter(end))
                 .orElse(Instant.MIN);
-        return isAhead ? before : Collections.max(List.of(before, timeline.startedAt()));
+        return isAhead ? before : Comparators.max(before, timeline.startedAt());
     }
 
     /// A bot that leads again continues its own timeline, which then has all that another bot logged meanwhile.
@@ -212,7 +213,7 @@ public final class ChangeLogCatalog {
 
     /// A snapshot from after a break stays foreign when retention has deleted the files that it was a base for.
     private static Stretch withoutBasesOf(LogTimeline later, List<Snapshot> foreign, Stretch stretch) {
-        var brokenAt = Collections.max(List.of(later.startedAt(), stretch.end().at()));
+        var brokenAt = Comparators.max(later.startedAt(), stretch.end().at());
         var own = stretch.bases().stream()
                 .filter(one -> !foreign.contains(one) && !one.at().isAfter(brokenAt))
                 .toList();
@@ -315,7 +316,7 @@ public final class ChangeLogCatalog {
         for (var file : sizes.keySet()) {
             undated.add(file);
             if (!Snapshot.isInFuture(file.to(), now)) {
-                latest = Collections.max(List.of(latest, file.to()));
+                latest = Comparators.max(latest, file.to());
                 if (!latest.isBefore(oldest)) {
                     break;
                 }
@@ -387,13 +388,13 @@ public final class ChangeLogCatalog {
                     .forEach(base -> oldestBases.merge(stretch.timeline(), base.revision(), Math::min));
         }
         var oldestTime = snapshots.stream()
-                .map(one -> Collections.min(List.of(one.at(), retentionTime)))
+                .map(one -> Comparators.min(one.at(), retentionTime))
                 .min(Instant::compareTo)
                 .orElse(Instant.MIN);
         var useless = new HashSet<ChangeLogFile>();
         var latest = Instant.MIN;
         for (var file : sizes.keySet()) {
-            latest = Collections.max(List.of(latest, file.to()));
+            latest = Comparators.max(latest, file.to());
             var base = oldestBases.get(file.timeline());
             if (base == null ? latest.isBefore(oldestTime) : file.last() < base) {
                 useless.add(file);

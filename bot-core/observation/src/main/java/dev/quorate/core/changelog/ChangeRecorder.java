@@ -1,5 +1,6 @@
 package dev.quorate.core.changelog;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.data.Shared;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.Url;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +123,7 @@ public final class ChangeRecorder {
             session.ifPresent(failed -> failed.noteFailure(e));
             stop();
             publishProgress(Optional.of(e));
-            return Collections.min(List.of(RETRY_STEP.multipliedBy(failures++), MAX_RETRY_DELAY));
+            return Comparators.min(RETRY_STEP.multipliedBy(failures++), MAX_RETRY_DELAY);
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.quorate.core.changelog;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.ChangeWatch;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +52,7 @@ final class LeaseResolver {
                 addBounded(waiting, lease);
             }
         }
-        nextAskAt = Collections.max(List.of(nextAskAt, now.minus(MIN_INTERVAL.multipliedBy(MAX_ASKED))));
+        nextAskAt = Comparators.max(nextAskAt, now.minus(MIN_INTERVAL.multipliedBy(MAX_ASKED)));
         while (!waiting.isEmpty() && asked.size() < MAX_ASKED && nextAskAt.compareTo(now) < 0) {
             var lease = waiting.removeFirst();
             asked.put(lease, watch.readLeaseTtl(lease));

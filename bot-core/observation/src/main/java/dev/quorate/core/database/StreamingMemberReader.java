@@ -4,12 +4,14 @@ import dev.quorate.core.cluster.data.StoredMembers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Reads the member list from a streamed database without storing it: the database may be gigabytes long, while the
 /// members take a page or two. Keeps only pages that may belong to the list, until it can be read.
@@ -19,8 +21,7 @@ import java.util.Set;
 public final class StreamingMemberReader {
     private static final int DEFAULT_PAGE_SIZE = 4096;
     private static final int MAX_PAGE_SIZE = 64 * 1024;
-    private static final int HEX_RADIX = 16;
-    private static final int MAX_ID_LENGTH = 16;
+    private static final Pattern MEMBER_ID = Pattern.compile("\\p{XDigit}{1,16}");
 
     /// Enough for the members of a cluster that was changed ten thousand times.
     private static final int MAX_KEPT_PAGES = 1024;
@@ -107,15 +108,7 @@ public final class StreamingMemberReader {
     }
 
     private static boolean isMemberId(byte[] key) {
-        if (key.length == 0 || key.length > MAX_ID_LENGTH) {
-            return false;
-        }
-        for (var digit : key) {
-            if (Character.digit(digit, HEX_RADIX) < 0) {
-                return false;
-            }
-        }
-        return true;
+        return MEMBER_ID.matcher(new String(key, StandardCharsets.ISO_8859_1)).matches();
     }
 
     /// Empty while a page is missing that may still come.

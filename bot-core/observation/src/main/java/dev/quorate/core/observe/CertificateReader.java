@@ -25,9 +25,7 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
     private static final Duration HANDSHAKE_DEADLINE = Duration.ofSeconds(2);
 
     ClusterState addCertificates(ClusterState seen) throws InterruptedException {
-        var members = seen.hosts().stream()
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
+        var members = seen.reachedHosts()
                 .filter(host -> findEndpoint(host.address(), seen).isPresent() || isMemberHost(host.address(), seen))
                 .toList();
         var own = cluster.etcd()

@@ -80,8 +80,7 @@ record DatabaseReader(ClusterReader cluster) {
             return seen;
         }
         var read = seen.answered().stream()
-                .filter(view -> view.isServing()
-                        && view.status().memberId().equals(view.status().leader()))
+                .filter(view -> view.isServing() && view.status().isLeader())
                 .map(EndpointView::endpoint)
                 .filter(url -> knownContents(url, seen)
                         .followers()
@@ -113,8 +112,7 @@ record DatabaseReader(ClusterReader cluster) {
     ClusterState withKeyHistory(ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.isServing() && isV3(view))
-                .min(Comparator.comparing(
-                        view -> view.status().memberId().equals(view.status().leader())))
+                .min(Comparator.comparing(view -> view.status().isLeader()))
                 .map(view -> withContents(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, KEY_HISTORY_DEADLINE))
                 .orElse(seen);
     }

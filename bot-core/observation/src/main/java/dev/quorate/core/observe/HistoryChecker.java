@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.assessment.health.MemberData;
@@ -164,7 +165,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                         .orElse(Shared.UNKNOWN);
                 if (shared == Shared.NO) {
                     firstLost = Math.min(firstLost, snapshot.revision());
-                    lostUntil = snapshot.at().isAfter(lostUntil) ? snapshot.at() : lostUntil;
+                    lostUntil = Comparators.max(snapshot.at(), lostUntil);
                 } else if (shared == Shared.YES
                         && (!snapshot.at().isAfter(servedUntil) || hasOtherId(snapshot, found))) {
                     lastShared = Math.max(lastShared, snapshot.revision());

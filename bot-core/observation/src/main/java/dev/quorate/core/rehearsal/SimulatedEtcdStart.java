@@ -93,6 +93,6 @@ record SimulatedEtcdStart(SimulationState world, SimulatedHost host, Map<String,
     }
 
     private List<Genesis.Founder> founders() {
-        return SimulatedMemberData.parseFounders(settings.getOrDefault("ETCD_INITIAL_CLUSTER", ""));
+        return Genesis.parseFounders(settings.getOrDefault("ETCD_INITIAL_CLUSTER", ""));
     }
 }

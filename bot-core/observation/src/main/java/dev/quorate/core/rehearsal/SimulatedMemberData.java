@@ -19,7 +19,6 @@ import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.versions.Version;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,7 +64,7 @@ final class SimulatedMemberData {
     /// Makes the data of one member of a new cluster, with the ids that etcd would compute. Empty if etcd would
     /// refuse.
     static Optional<SimulatedMemberData> bootstrap(String token, String initialCluster, String name, Instant now) {
-        var founders = parseFounders(initialCluster);
+        var founders = Genesis.parseFounders(initialCluster);
         return Genesis.of(token, founders)
                 .filter(genesis -> genesis.memberIds().containsKey(name))
                 .map(genesis -> {
@@ -79,14 +78,6 @@ final class SimulatedMemberData {
                     data.index = founders.size();
                     return data;
                 });
-    }
-
-    static List<Genesis.Founder> parseFounders(String initialCluster) {
-        return Arrays.stream(initialCluster.split(",", -1))
-                .map(seat -> seat.split("=", 2))
-                .map(seat ->
-                        new Genesis.Founder(seat[0], List.of(Url.parse(seat[1]).orElseThrow())))
-                .toList();
     }
 
     /// As `cp -a` does: the files keep their times, and the directory is new.
@@ -127,7 +118,7 @@ final class SimulatedMemberData {
     }
 
     void appendChange(int number, Instant now) {
-        newestChange = new SimulatedRevision(newestChange, ++revision, new LogEntry(term, ++index, number));
+        newestChange = newestChange.followedBy(++revision, new LogEntry(term, ++index, number));
         writtenAt = now;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// has that number, so two histories differ from their fork on, although they use the same revisions.
 final class SimulatedRevision {
     /// What a member has before the first write.
-    static final SimulatedRevision NONE = new SimulatedRevision(null, 1, new LogEntry(0, 0, 0));
+    static final SimulatedRevision NONE = new SimulatedRevision(null, 1, new LogEntry(0, 0, 0), 0, 0);
 
     final long revision;
     final LogEntry entry;
@@ -25,22 +25,17 @@ final class SimulatedRevision {
 
     private final @Nullable SimulatedRevision previous;
 
-    SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry) {
-        this(
-                previous,
-                revision,
-                entry,
-                previous == null ? 0 : previous.keyCount + 1,
-                previous == null ? 0 : previous.graftedOn);
-    }
-
-    private SimulatedRevision(
+    SimulatedRevision(
             @Nullable SimulatedRevision previous, long revision, LogEntry entry, long keyCount, int graftedOn) {
         this.graftedOn = graftedOn;
         this.keyCount = keyCount;
         this.previous = previous;
         this.revision = revision;
         this.entry = entry;
+    }
+
+    SimulatedRevision followedBy(long nextRevision, LogEntry next) {
+        return new SimulatedRevision(this, nextRevision, next, keyCount + 1, graftedOn);
     }
 
     int changeNumber() {
@@ -93,11 +88,6 @@ final class SimulatedRevision {
     /// The same change, as a snapshot has it.
     SimulatedRevision withoutRaftEntry() {
         return new SimulatedRevision(previous, revision, new LogEntry(0, 0, changeNumber()), keyCount, graftedOn);
-    }
-
-    /// The same change, as one that deletes keys until so many are left.
-    SimulatedRevision withKeyCount(long keysLeft) {
-        return new SimulatedRevision(previous, revision, entry, keysLeft, graftedOn);
     }
 
     StoredChange toStoredChange() {

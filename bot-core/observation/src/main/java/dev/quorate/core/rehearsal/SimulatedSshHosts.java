@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
-final class SimulatedSshHosts {
+record SimulatedSshHosts(SimulationState world, Clock clock) {
     /// The words of the SSH adapter.
     private static final String NO_ROUTE = "there is no route to the host";
 
@@ -29,14 +29,6 @@ final class SimulatedSshHosts {
 
     private static final Probe.Result PROBE_MET = new Probe.Result.Met();
     private static final Duration RESPONSE_TIME = Duration.ofMillis(1);
-
-    private final SimulationState world;
-    private final Clock clock;
-
-    SimulatedSshHosts(SimulationState world, Clock clock) {
-        this.world = world;
-        this.clock = clock;
-    }
 
     HostView observe(Address address, Optional<HostFocus> focus) {
         var evidence = new Evidence(clock.now(), "ssh " + address, RESPONSE_TIME);

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.changelog.ChangeLogFile;
 import dev.quorate.core.changelog.ChangeQuery;
 import dev.quorate.core.changelog.ChangeSummary;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -168,7 +168,7 @@ final class ChangeLogJob {
 
     private Duration keepHouse() throws IOException {
         var progress = log.recorder().progress();
-        var lag = clock.elapsed().minus(Collections.max(List.of(progress.completeAt(), startedAt)));
+        var lag = clock.elapsed().minus(Comparators.max(progress.completeAt(), startedAt));
         var isLagging = lag.compareTo(MAX_LAG) > 0;
         // After a pause of the whole bot, the recorder gets one round to catch up.
         var isBehind = isLagging && (wasLagging || progress.failure().isPresent());

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.changelog.ChangeLogCatalog;
 import dev.quorate.core.cluster.ClusterState;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -171,7 +171,7 @@ record ExpiredSnapshotFinder(
         if (schedule.changeLog().isEmpty() || !reach.isPositive() || newestFirst.isEmpty()) {
             return List.of();
         }
-        var earliestEnd = Collections.min(List.of(newestFirst.getFirst().at(), retentionTime));
+        var earliestEnd = Comparators.min(newestFirst.getFirst().at(), retentionTime);
         var latestEnd = newestFirst.stream()
                 .limit(schedule.keep().last())
                 .map(Snapshot::at)

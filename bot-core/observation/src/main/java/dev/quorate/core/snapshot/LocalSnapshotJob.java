@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.cluster.snapshots.SnapshotScheduleState.Fault;
@@ -11,11 +12,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -75,7 +73,7 @@ final class LocalSnapshotJob {
 
     /// For another thread, since the one that takes snapshots may be stuck.
     void tellIfOverdue(Duration busySince) {
-        var late = clock.elapsed().minus(Collections.max(List.of(snapshotDueAt, busySince)));
+        var late = clock.elapsed().minus(Comparators.max(snapshotDueAt, busySince));
         if (late.compareTo(MAX_BUSY_TIME) > 0) {
             notifier.reportFault(Fault.LATE, "the snapshot job has taken more than " + Amounts.roughly(MAX_BUSY_TIME));
         }
@@ -110,7 +108,7 @@ final class LocalSnapshotJob {
         }
         nextPassAt = failingSince.isPresent()
                 ? clock.elapsed().plus(schedule.retryDelay())
-                : Collections.min(List.of(clock.elapsed().plus(pause), snapshotDueAt));
+                : Comparators.min(clock.elapsed().plus(pause), snapshotDueAt);
     }
 
     /// A date in the future must not stop the schedule.
@@ -142,8 +140,8 @@ final class LocalSnapshotJob {
             LOG.info("no snapshot of {} yet: {}", ports.cluster(), IoErrorText.describe(e));
             failingSince = failingSince.or(() -> Optional.of(began));
             // A bot that was down has been late for long, and its restarts must not put off the word for ever.
-            var late = Collections.max(
-                    List.of(began.minus(failingSince.orElseThrow()), untilDue().negated()));
+            var late = Comparators.max(
+                    began.minus(failingSince.orElseThrow()), untilDue().negated());
             if (late.compareTo(schedule.gracePeriod()) >= 0 && !(e instanceof SnapshotScheduler.ShuttingDown)) {
                 notifier.reportFault(Fault.LATE, IoErrorText.describe(e));
             }
@@ -192,15 +190,7 @@ final class LocalSnapshotJob {
 
     /// Any thread may call it.
     void noteDamage(Snapshot snapshot, String why) throws IOException {
-        recordResult(
-                snapshot,
-                new Proof(
-                        Proof.Kind.DAMAGED,
-                        clock.now(),
-                        why,
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        OptionalLong.empty()));
+        recordResult(snapshot, Proof.of(Proof.Kind.DAMAGED, clock.now(), why));
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.

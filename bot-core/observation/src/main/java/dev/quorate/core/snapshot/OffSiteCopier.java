@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.core.cluster.snapshots.Provenance;
@@ -13,7 +14,6 @@ import dev.quorate.core.text.Amounts;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,8 +90,8 @@ final class OffSiteCopier {
         var since = waitingSince.orElseGet(clock::elapsed);
         waitingSince = Optional.of(since);
         if (failingSince.isEmpty()) {
-            nextPassAt = Collections.min(List.of(nextPassAt, clock.elapsed()));
-            var allowed = Collections.max(List.of(schedule.every(), OffSiteCaller.CALL_TIMEOUT))
+            nextPassAt = Comparators.min(nextPassAt, clock.elapsed());
+            var allowed = Comparators.max(schedule.every(), OffSiteCaller.CALL_TIMEOUT)
                     .plus(schedule.gracePeriod());
             if (clock.elapsed().minus(since).compareTo(allowed) > 0) {
                 reportFault("no copy has arrived there for more than " + Amounts.roughly(allowed));

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.port.Cancellation;
@@ -8,7 +9,6 @@ import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.text.Sha256;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +40,7 @@ final class OffSiteVerifier {
         this.index = index;
         this.calls = calls;
         this.notifier = notifier;
-        turnInterval =
-                Collections.min(List.of(Duration.ofDays(1), schedule.every().multipliedBy(SNAPSHOTS_PER_TURN)));
+        turnInterval = Comparators.min(Duration.ofDays(1), schedule.every().multipliedBy(SNAPSHOTS_PER_TURN));
         nextTurnAt = index.clock().elapsed().plus(turnInterval);
         rotationIndex = index.clock().now().getEpochSecond();
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.backups.RestoreChoice;
 import dev.quorate.core.assessment.backups.SnapshotCatalog;
 import dev.quorate.core.changelog.ChangeLogCatalog;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -230,8 +230,8 @@ final class PointInTimeRestorer {
         for (var stretch : found) {
             var at = reading.readFirstChange(stretch, revision).map(ChangeRecord.Received::at);
             times.add("`"
-                    + Collections.max(List.of(
-                            at.orElse(Instant.MIN), stretch.bases().getLast().at())) + "`");
+                    + Comparators.max(
+                            at.orElse(Instant.MIN), stretch.bases().getLast().at()) + "`");
         }
         return fetcher.refusal(
                 "The cluster has had revision " + revision + " more than once, as after a rollback or a restore.",
@@ -400,7 +400,7 @@ final class PointInTimeRestorer {
         var received = reading.readFirstChange(target.stretch(), target.revision())
                 .orElseThrow(() -> new IOException("the log lacks revision " + target.revision()))
                 .at();
-        var at = Collections.max(List.of(received, base.at().plusMillis(1)));
+        var at = Comparators.max(received, base.at().plusMillis(1));
         var name = ports.cluster() + "-replayed-" + Utc.forFileName(at) + "-r" + target.revision() + ".db";
         var changes = reading.supply(target.stretch(), baseRevision, target.revision());
         replaying.lock();

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
@@ -50,9 +50,9 @@ public record RetentionPolicy(int last, int hourly, int daily, int weekly, int m
         for (var tier : tiers()) {
             if (tier.count() > 0) {
                 // The present period takes one slot, and of the oldest only the end is kept.
-                var step = Collections.max(List.of(every, tier.unit().getDuration()));
-                reach = Collections.max(
-                        List.of(reach, step.multipliedBy(tier.count() - 1L).plus(every)));
+                var step = Comparators.max(every, tier.unit().getDuration());
+                reach = Comparators.max(
+                        reach, step.multipliedBy(tier.count() - 1L).plus(every));
             }
         }
         return reach;

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -108,7 +107,7 @@ final class SnapshotIndex {
 
     /// For what must also work while the audit record cannot be read.
     SnapshotCatalog catalogWithoutRecord() {
-        return new SnapshotCatalog(files(), offSite, Lineage.UNKNOWN, clock.now());
+        return new SnapshotCatalog(files(), offSite, ChangeLogState.OFF, Lineage.UNKNOWN, clock.now());
     }
 
     /// As it would be without the off-site storage.
@@ -118,7 +117,7 @@ final class SnapshotIndex {
 
     /// As it would be without the bot's disk.
     SnapshotCatalog offSiteCatalog() {
-        return new SnapshotCatalog(List.of(), offSite, lineage(), clock.now());
+        return new SnapshotCatalog(List.of(), offSite, ChangeLogState.OFF, lineage(), clock.now());
     }
 
     /// Changes the note as it is now, if the file is still there.
@@ -253,8 +252,7 @@ final class SnapshotIndex {
     }
 
     private Proof toDamagedResult(String why) {
-        return new Proof(
-                Proof.Kind.DAMAGED, clock.now(), why, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
+        return Proof.of(Proof.Kind.DAMAGED, clock.now(), why);
     }
 
     /// A snapshot that cannot be read only makes some expired keys look deleted, so it counts as an empty one.

@@ -105,7 +105,7 @@ public interface SnapshotProvider {
         /// A refusal gets the remarks too, because without a login it carries the steps that somebody then types.
         public Refusal addTo(Refusal refusal) {
             var why = remarks.stream().map(Remark::text).reduce(refusal.why(), (text, one) -> text + " " + one);
-            return new Refusal(refusal.code(), refusal.what(), why, refusal.remedy());
+            return refusal.withWhy(why);
         }
     }
 

@@ -1,8 +1,7 @@
 package dev.quorate.core.snapshot;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /// How often a cluster's snapshot is taken, which are kept, and whether the changes between them are.
@@ -25,6 +24,6 @@ public record SnapshotSchedule(Duration every, RetentionPolicy keep, Optional<Ch
     }
 
     private Duration fractionOfInterval(int parts, Duration max) {
-        return Collections.min(List.of(max, Collections.max(List.of(MIN_DELAY, every.dividedBy(parts)))));
+        return Comparators.min(max, Comparators.max(MIN_DELAY, every.dividedBy(parts)));
     }
 }

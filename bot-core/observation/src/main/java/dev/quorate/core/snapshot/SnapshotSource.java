@@ -127,8 +127,7 @@ public final class SnapshotSource {
             return BatchRunner.mapAllInParallel(endpoints(), endpoint -> etcd.observe(endpoint, READ_TIMEOUT)).stream()
                     .flatMap(view -> view instanceof EndpointView.Answered one ? Stream.of(one) : Stream.empty())
                     .filter(EndpointView.Answered::isServing)
-                    .min(Comparator.comparing(view ->
-                            view.status().memberId().equals(view.status().leader())));
+                    .min(Comparator.comparing(view -> view.status().isLeader()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();

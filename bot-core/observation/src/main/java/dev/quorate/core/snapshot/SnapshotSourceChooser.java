@@ -49,7 +49,8 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
     /// of a large database is asked only if the followers do not settle it, or if members `differedLastTime`.
     List<Candidate> findCandidates(ClusterState seen, boolean differedLastTime) throws IOException {
         var spared = seen.answered().stream()
-                .filter(view -> isLeader(view) && view.status().dbInUseBytes() > EtcdReader.PREFETCH_ABOVE_BYTES)
+                .filter(view -> view.status().isLeader())
+                .filter(view -> view.status().dbInUseBytes() > EtcdReader.PREFETCH_ABOVE_BYTES)
                 .map(EndpointView::endpoint)
                 .toList();
         if (!spared.isEmpty() && !differedLastTime && seen.answered().size() > 2) {
@@ -67,7 +68,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
             cancel.throwIfCanceled();
             var all = seen.answered().stream()
                     .filter(EndpointView.Answered::isServing)
-                    .sorted(Comparator.comparing(SnapshotSourceChooser::isLeader))
+                    .sorted(Comparator.comparing(view -> view.status().isLeader()))
                     .map(view -> toCandidate(view, seen))
                     .toList();
             var bySupport = Comparator.comparingInt(
@@ -121,9 +122,5 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
 
     private static Optional<DataHash.Hashed> hashOf(MemberId member, ClusterState seen) {
         return seen.hashes().get(member) instanceof DataHash.Hashed hashed ? Optional.of(hashed) : Optional.empty();
-    }
-
-    private static boolean isLeader(EndpointView.Answered view) {
-        return view.status().memberId().equals(view.status().leader());
     }
 }

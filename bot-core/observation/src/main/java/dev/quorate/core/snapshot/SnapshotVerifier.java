@@ -131,9 +131,7 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     }
 
     private Verdict verdict(Proof.Kind kind, String detail) {
-        return new Verdict(
-                new Proof(kind, clock.now(), detail, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty()),
-                Optional.empty());
+        return new Verdict(Proof.of(kind, clock.now(), detail), Optional.empty());
     }
 
     /// Demands space for the whole copy and for a repair's snapshot before the copy is made. From then on it demands

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
@@ -24,7 +25,6 @@ import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -130,10 +130,9 @@ final class FaultDiagnoser {
                 || (subject.news().stream().anyMatch(FaultKeys::isOutage)
                         && poll.silentHosts(EndpointView.Silence.TIMEOUT).isEmpty());
         var deadline = subject.due().plus(isCertain ? wait : pollInterval.minus(wait));
-        var left =
-                Collections.min(List.of(wait, deadline.minus(environment.clock().elapsed())));
+        var left = Comparators.min(wait, deadline.minus(environment.clock().elapsed()));
         var withHosts = background
-                .await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left)
+                .await(poll, isCertain ? Comparators.max(left, wait.dividedBy(2)) : wait, left)
                 .map(readings::exchange);
         if (withHosts.isPresent()) {
             return explain(subject, new FaultFinder(poll, rules), withHosts.get())

@@ -1,12 +1,11 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.port.chat.DeadMansSwitch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -54,7 +53,7 @@ final class HeartbeatSender {
         }
         lastFailure = failure;
         var retry = withheld.isPresent() ? sharedParts.pollInterval() : RETRY_INTERVAL;
-        return failure.isPresent() ? Collections.min(List.of(retry, receiver.interval())) : receiver.interval();
+        return failure.isPresent() ? Comparators.min(retry, receiver.interval()) : receiver.interval();
     }
 
     private Optional<String> send() throws InterruptedException {

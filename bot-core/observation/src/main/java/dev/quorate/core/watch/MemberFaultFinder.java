@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.assessment.members.ClientAccess;
 import dev.quorate.core.cluster.endpoints.EndpointView;
@@ -10,7 +11,6 @@ import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,19 +54,16 @@ record MemberFaultFinder(PollResult poll, CallRules rules) {
     /// The keys for a cluster with a margin are there without one too, so that their times run on.
     private void addMember(Map<String, Duration> marks, String host, boolean hasMargin) {
         if (poll.planned().down().contains(host)) {
-            marks.put(FaultKeys.HALTED + host, hasMargin ? longer(HALT_GRACE, rules.memberDown()) : HALT_GRACE);
+            marks.put(
+                    FaultKeys.HALTED + host, hasMargin ? Comparators.max(HALT_GRACE, rules.memberDown()) : HALT_GRACE);
             return;
         }
         var grace = gracePeriod(host);
         marks.put(FaultKeys.AWAY + host, grace);
-        marks.put(FaultKeys.OVERDUE + host, longer(grace, rules.memberDown()));
+        marks.put(FaultKeys.OVERDUE + host, Comparators.max(grace, rules.memberDown()));
         if (!hasMargin) {
             marks.put(host, grace);
         }
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return Collections.max(List.of(one, other));
     }
 
     /// Whether one more voter can fail, and a majority would still serve and take new clients.

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
@@ -9,7 +10,6 @@ import dev.quorate.core.port.chat.Pager;
 import dev.quorate.core.watch.alert.IncomingAlert;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -94,7 +94,7 @@ public final class PagerAlerts {
             var start = index == 0 ? incident.opened().since() : call.at();
             var end = index >= firstFiring ? validUntil : ends.getLast().at();
             var labels = createLabels(incident, call.event().urgency(), index + 1);
-            alerts.add(new Pager.Alert(labels, annotations, link, Collections.min(List.of(start, end)), end));
+            alerts.add(new Pager.Alert(labels, annotations, link, Comparators.min(start, end), end));
         }
         return alerts;
     }

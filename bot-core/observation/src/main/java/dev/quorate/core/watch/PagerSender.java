@@ -1,11 +1,11 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.chat.Pager;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,9 +75,9 @@ final class PagerSender {
         }
         var now = sharedParts.clock().now();
         var pagerNow = pagerOrigin.map(origin -> origin.plus(elapsed())).orElse(now);
-        var validUntil = Collections.max(List.of(now, pagerNow))
-                .plus(sharedParts.settings().hasStore() ? ALERT_TTL : TTL_WITHOUT_STORE);
-        var past = Collections.min(List.of(now, pagerNow));
+        var validUntil =
+                Comparators.max(now, pagerNow).plus(sharedParts.settings().hasStore() ? ALERT_TTL : TTL_WITHOUT_STORE);
+        var past = Comparators.min(now, pagerNow);
         var all = PagerAlerts.toAlerts(sharedParts.recorder().recentIncidents(), webPage, validUntil);
         var firing = all.stream().filter(alert -> isFiring(alert, validUntil)).toList();
         var ended = all.stream().filter(alert -> !isFiring(alert, validUntil)).toList();
@@ -118,8 +118,8 @@ final class PagerSender {
                 alert.labels(),
                 alert.annotations(),
                 alert.link(),
-                Collections.min(List.of(alert.startsAt(), latestStart)),
-                Collections.min(List.of(alert.endsAt(), latestEnd)));
+                Comparators.min(alert.startsAt(), latestStart),
+                Comparators.min(alert.endsAt(), latestEnd));
     }
 
     private Duration elapsed() {

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.ClusterName;
@@ -9,7 +10,6 @@ import dev.quorate.core.watch.polling.PollResult;
 import dev.quorate.core.watch.polling.WatchStore;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,9 +61,9 @@ final class PlannedStopWatch {
             var stop = entry.getValue();
             if (stop.at().isAfter(before.newest())) {
                 var requested = quiets.quietMembers(cluster).getOrDefault(host, Instant.EPOCH);
-                quiets.setMember(cluster, host, Collections.max(List.of(requested, stop.quietUntil())));
+                quiets.setMember(cluster, host, Comparators.max(requested, stop.quietUntil()));
                 hosts.add(host);
-                newest = Collections.max(List.of(newest, stop.at()));
+                newest = Comparators.max(newest, stop.at());
             }
         }
         return new Handled(newest, hosts);

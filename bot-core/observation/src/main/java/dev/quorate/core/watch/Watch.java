@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.cluster.past.Past;
@@ -8,8 +9,8 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.text.Utc;
 import dev.quorate.core.watch.alert.AlertReceiver;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -105,7 +105,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
         var rooms = WatchedRoom.of(inventories, settings);
         var pollScheduler = new PollScheduler(watched.size(), endpoints, settings.every(), around.clock());
-        var betweenSaves = Collections.max(List.of(HISTORY_SAVE_INTERVAL, pollScheduler.sampleInterval()));
+        var betweenSaves = Comparators.max(HISTORY_SAVE_INTERVAL, pollScheduler.sampleInterval());
         var histories = new HistoryStore(around.store(), around.clock(), betweenSaves);
         sharedParts = new SharedParts(
                 settings, around, quiets, recorder, histories, pollScheduler, threads, findRoomSharers(inventories));
@@ -351,12 +351,8 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        try {
-            if (!threads.awaitTermination(NetworkDeadline.of(CLOSE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("an observation of the watch is still under way while I close");
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.after(CLOSE_TIMEOUT).awaitTermination(threads)) {
+            LOG.warn("an observation of the watch is still under way while I close");
         }
         if (sharedParts.isLeadingBot()) {
             sharedParts.recorder().flush();

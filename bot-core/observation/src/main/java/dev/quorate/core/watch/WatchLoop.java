@@ -1,9 +1,8 @@
 package dev.quorate.core.watch;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -72,7 +71,7 @@ final class WatchLoop implements Runnable {
                     wakeSignal.drainPermits();
                 }
                 runRound(clock.elapsed());
-                clock.pause(Collections.min(List.of(MIN_PAUSE, pollInterval.dividedBy(10))));
+                clock.pause(Comparators.min(MIN_PAUSE, pollInterval.dividedBy(10)));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -82,7 +81,7 @@ final class WatchLoop implements Runnable {
     private void runRound(Duration began) throws InterruptedException {
         var failedBefore = !nextRoundAt.equals(unseenSince);
         try {
-            nextRoundAt = Collections.max(List.of(began.plus(round.run()), clock.elapsed()));
+            nextRoundAt = Comparators.max(began.plus(round.run()), clock.elapsed());
             unseenSince = nextRoundAt;
         } catch (RuntimeException e) {
             nextRoundAt = began.plus(pollInterval);

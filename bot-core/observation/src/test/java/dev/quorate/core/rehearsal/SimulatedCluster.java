@@ -270,8 +270,7 @@ public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedS
         var index = revision + SimulationState.INDEX_OVER_REVISION;
         var newest = first.newestChange.atRevision(revision);
         if (newest.revision < revision) {
-            newest = new SimulatedRevision(
-                    newest, revision, new LogEntry(first.term, index, world.raft.nextChangeNumber()));
+            newest = newest.followedBy(revision, new LogEntry(first.term, index, world.raft.nextChangeNumber()));
         }
         for (var number : majority) {
             var data = world.newFollowerData(world.host(number), first);

@@ -57,8 +57,11 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
         synchronized (lock()) {
             world.leader()
                     .ifPresent(leader -> world.raft.commit(leader, data -> {
+                        var before = data.newestChange;
                         data.appendChange(world.raft.nextChangeNumber(), clock.now());
-                        data.newestChange = data.newestChange.withKeyCount(left);
+                        var added = data.newestChange;
+                        data.newestChange =
+                                new SimulatedRevision(before, added.revision, added.entry, left, added.graftedOn);
                     }));
         }
     }

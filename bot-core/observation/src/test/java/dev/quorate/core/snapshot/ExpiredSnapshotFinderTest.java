@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.cluster.members.MemberId;
 import dev.quorate.core.cluster.past.Lineage;
+import dev.quorate.core.cluster.snapshots.ChangeLogState;
 import dev.quorate.core.cluster.snapshots.Proof;
 import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.cluster.snapshots.Snapshot;
@@ -70,7 +71,8 @@ final class ExpiredSnapshotFinderTest {
     }
 
     private SnapshotCatalog catalog() {
-        return new SnapshotCatalog(folder, Optional.empty(), Lineage.UNKNOWN, START.plusSeconds(21_600L * taken));
+        return new SnapshotCatalog(
+                folder, Optional.empty(), ChangeLogState.OFF, Lineage.UNKNOWN, START.plusSeconds(21_600L * taken));
     }
 
     private List<Snapshot> held() {

@@ -36,9 +36,7 @@ public final class KubernetesAccessDetector implements Detector {
     }
 
     public static List<HostView.Unreached> findHiddenPods(ClusterState seen) {
-        return seen.hosts().stream()
-                .filter(HostView.Unreached.class::isInstance)
-                .map(HostView.Unreached.class::cast)
+        return seen.unreachedHosts()
                 .filter(host -> host.obstacle() == HostView.Obstacle.KUBERNETES_API)
                 .toList();
     }

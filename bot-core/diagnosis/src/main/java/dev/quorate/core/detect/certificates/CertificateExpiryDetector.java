@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.certificates;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.certificates.CertificateChain;
 import dev.quorate.core.cluster.hosts.Distribution;
@@ -22,7 +23,6 @@ import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,7 +42,7 @@ public final class CertificateExpiryDetector implements Detector {
         for (var member : ObservedMember.all(seen)) {
             var all = MemberCertificate.listByRole(member).values();
             // It has to be valid by the member's clock as well as by those of its clients, for which ours stands.
-            var earliest = Collections.min(List.of(seen.at(), member.hostTime()));
+            var earliest = Comparators.min(seen.at(), member.hostTime());
             var expired = filter(all, facts -> facts.until().isBefore(seen.at()));
             var early = filter(all, facts -> facts.from().isAfter(earliest));
             var soon = filter(all, facts -> expiresSoon(facts.from(), facts.until(), seen));

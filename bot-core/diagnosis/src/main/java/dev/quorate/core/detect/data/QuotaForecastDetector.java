@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.data;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.assessment.health.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.endpoints.EndpointView;
@@ -16,7 +17,6 @@ import dev.quorate.core.remedy.BotCommand;
 import dev.quorate.core.remedy.Cure;
 import dev.quorate.core.text.Amounts;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,7 @@ public final class QuotaForecastDetector implements Detector {
                 + Amounts.bytes(trend.quota()) + ".";
         return QUOTA_SOON
                 .inCluster("At its current growth rate, the database will reach its quota in "
-                        + Amounts.roughly(Collections.max(List.of(trend.left(), Duration.ofMinutes(2)))) + ".")
+                        + Amounts.roughly(Comparators.max(trend.left(), Duration.ofMinutes(2))) + ".")
                 .as(presses ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(trend.last().at(), growth))
                 .meaning("At the quota etcd refuses all writes.")

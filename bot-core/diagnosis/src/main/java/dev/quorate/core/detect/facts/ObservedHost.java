@@ -35,10 +35,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
 
     public static Stream<ObservedHost> all(ClusterState seen) {
         var health = ClusterHealth.of(seen);
-        return seen.hosts().stream()
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
-                .map(view -> new ObservedHost(seen, health, view, StartLog.ofLastStart(view, seen)));
+        return seen.reachedHosts().map(view -> new ObservedHost(seen, health, view, StartLog.ofLastStart(view, seen)));
     }
 
     public static Optional<ObservedHost> at(Address host, ClusterState seen) {

@@ -38,9 +38,7 @@ public final class UnreachableHostDetector implements Detector {
                 && seen.hosts().stream().allMatch(host -> host.seen().isEmpty())) {
             return List.of();
         }
-        return seen.hosts().stream()
-                .filter(HostView.Unreached.class::isInstance)
-                .map(HostView.Unreached.class::cast)
+        return seen.unreachedHosts()
                 .filter(host -> host.obstacle() == HostView.Obstacle.UNREACHABLE
                         || host.obstacle() == HostView.Obstacle.TIMEOUT)
                 .filter(host -> isMember(host.address(), seen))

@@ -106,14 +106,13 @@ public final class WebProxyCause implements HostCause {
         var listed = TrustedMemberList.of(host.seen()).members().stream()
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
-        var founders = Stream.of(unit.setting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1))
-                .flatMap(entry ->
-                        Url.parse(entry.substring(entry.indexOf('=') + 1).strip()).stream());
+
         var own = UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS");
-        return (listed.isEmpty() ? founders : listed.stream())
-                .filter(url -> !own.contains(url) && !url.address().equals(host.address()))
-                .filter(url -> !exempt.exempts(url.host(), url.port()))
-                .toList();
+        return (listed.isEmpty() ? UnitUrls.initialPeers(unit) : listed)
+                .stream()
+                        .filter(url -> !own.contains(url) && !url.address().equals(host.address()))
+                        .filter(url -> !exempt.exempts(url.host(), url.port()))
+                        .toList();
     }
 
     /// Go prefers the name in upper case, and takes an empty value for none.

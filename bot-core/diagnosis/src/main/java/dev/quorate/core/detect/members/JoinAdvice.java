@@ -4,10 +4,10 @@ import dev.quorate.core.assessment.health.TrustedMemberList;
 import dev.quorate.core.assessment.members.UnstartedMember;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.hosts.HostView;
+import dev.quorate.core.cluster.hosts.UnitUrls;
 import dev.quorate.core.cluster.logs.FatalLine;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Member;
-import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.facts.AdvisedSetting;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -22,6 +22,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,9 +74,7 @@ public record JoinAdvice(UnstartedMember unstarted) {
         if (!unit.setting("ETCD_INITIAL_CLUSTER_STATE").equals(Optional.of("existing"))) {
             faults.add("Its initial-cluster-state is not \"existing\".");
         }
-        var given = Stream.of(unit.setting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1))
-                .flatMap(seat -> Url.parse(seat.substring(seat.indexOf('=') + 1).strip()).stream())
-                .collect(Collectors.toSet());
+        var given = Set.copyOf(UnitUrls.initialPeers(unit));
         var listed = TrustedMemberList.of(unstarted.rest()).members().stream()
                 .flatMap(member -> member.peerUrls().stream())
                 .collect(Collectors.toSet());

@@ -57,7 +57,7 @@ public final class VersionDetector implements Detector {
     private static Finding knownBugFinding(VersionEffect effect, Version version, ClusterState seen) {
         var remedy = effect.remedy().replace("`", "");
         var finding = KNOWN_BUG
-                .inCluster("etcd " + version + " " + effect.effect() + " (" + effect.source() + ").")
+                .inCluster(effect.describeIn(version))
                 .curedBy(new Cure.ByHand(remedy.substring(0, 1).toUpperCase(Locale.ROOT) + remedy.substring(1) + "."));
         return explainsSymptoms(effect, seen)
                 ? finding.as(Severity.WARNING).meaning("This bug may be the cause of the current problem.")

@@ -29,20 +29,10 @@ import java.util.stream.Stream;
 
 /// The one answer to "may this host be rebooted now?". It judges the open plans, the quorum, the data and the alarms,
 /// and asks [NextBootCheck] whether etcd would come back. A reboot takes down every member on the machine.
-public final class RebootGate {
+public record RebootGate(Address host, ClusterState seen, ClusterHealth.Clear health) {
     /// What an observation needs for a yes. With less, the verdict has the same objections about the quorum and the
     /// plans, and names the next start as unchecked.
     public static final Set<Detail> DETAILS = Set.of(Detail.RESTART, Detail.ALL_STORED_DATA, Detail.HASHES);
-
-    private final Address host;
-    private final ClusterState seen;
-    private final ClusterHealth.Clear health;
-
-    private RebootGate(Address host, ClusterState seen, ClusterHealth.Clear health) {
-        this.host = host;
-        this.seen = seen;
-        this.health = health;
-    }
 
     public static RebootVerdict judge(Address host, ClusterState seen) {
         var reasons = new ArrayList<RebootReason>();

@@ -70,14 +70,6 @@ public final class SnapshotCatalog {
     public SnapshotCatalog(
             List<Snapshot> files,
             Optional<SnapshotScheduleState.OffSiteListing> offSite,
-            Lineage lineage,
-            Instant now) {
-        this(files, offSite, ChangeLogState.OFF, lineage, now);
-    }
-
-    SnapshotCatalog(
-            List<Snapshot> files,
-            Optional<SnapshotScheduleState.OffSiteListing> offSite,
             ChangeLogState log,
             Lineage lineage,
             Instant now) {

@@ -245,8 +245,7 @@ public record SplitBrain(List<Side> sides) {
                 .toList();
         Function<Answered, Optional<Copy>> copyOf = view -> Optional.of(Copy.of(view.status(), seen.lineage()));
         return Copy.furthestFirst(answers, copyOf).stream()
-                .min(Comparator.comparing(
-                        view -> !view.status().memberId().equals(view.status().leader())))
+                .min(Comparator.comparing(view -> !view.status().isLeader()))
                 .map(view -> new Side(hosts, seen.nameOf(view), copyOf.apply(view), answers))
                 .orElseGet(() -> new Side(hosts, hosts.getFirst(), Copy.on(hosts.getFirst(), seen), answers));
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.assessment.hosts;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.cluster.hosts.HostView;
 import dev.quorate.core.cluster.hosts.HostView.UnitFacts;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public record ElectionTimeout(Duration time) {
         return new ElectionTimeout(hosts.stream()
                 .flatMap(host -> host.unit().stream())
                 .flatMap(unit -> readSetting(unit).stream())
-                .reduce(ETCD_DEFAULT, (one, other) -> one.compareTo(other) < 0 ? other : one));
+                .reduce(ETCD_DEFAULT, Comparators::max));
     }
 
     private static Optional<Duration> readSetting(UnitFacts unit) {

@@ -96,16 +96,7 @@ public record StartRequest(
 
     /// The first start of a member that is listed already.
     public static StartRequest asNewMember(Address host, ClusterId cluster, int voters) {
-        return new StartRequest(
-                host,
-                Kind.NEW_MEMBER,
-                Optional.of(cluster),
-                voters,
-                Set.of(),
-                Long.MAX_VALUE,
-                Optional.empty(),
-                Pending.NOTHING,
-                new ApprovedVersion(Optional.empty(), true));
+        return toRejoin(host, cluster, voters).withKind(Kind.NEW_MEMBER);
     }
 
     /// Returns the same start after these hosts have been restarted.

@@ -1,7 +1,7 @@
 package dev.quorate.core.cluster.certificates;
 
+import dev.quorate.core.cluster.members.Address;
 import java.io.ByteArrayInputStream;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -150,25 +150,17 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     public boolean isFor(String host) {
-        return readAltNames(parseIpAddress(host).isPresent() ? IP_ADDRESS : DNS_NAME)
+        return readAltNames(Address.parseIpLiteral(host).isPresent() ? IP_ADDRESS : DNS_NAME)
                 .anyMatch(name -> matchesHost(name, host));
     }
 
     /// Whether a name in a certificate matches the host. Addresses are compared by value, and match no wildcard.
     public static boolean matchesHost(String name, String host) {
-        if (parseIpAddress(host).isPresent()) {
-            return parseIpAddress(name).equals(parseIpAddress(host));
+        if (Address.parseIpLiteral(host).isPresent()) {
+            return Address.parseIpLiteral(name).equals(Address.parseIpLiteral(host));
         }
         var dot = host.indexOf('.');
         return name.equalsIgnoreCase(host) || (dot > 0 && name.equalsIgnoreCase("*" + host.substring(dot)));
-    }
-
-    private static Optional<InetAddress> parseIpAddress(String host) {
-        try {
-            return Optional.of(InetAddress.ofLiteral(host));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
     }
 
     private Stream<String> readAltNames(int kind) {

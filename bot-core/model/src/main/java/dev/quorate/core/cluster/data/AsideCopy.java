@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster.data;
 
+import dev.quorate.core.annotation.Copyable;
 import dev.quorate.core.cluster.members.Address;
 import java.util.Optional;
 
@@ -9,8 +10,10 @@ import java.util.Optional;
 /// - `stranded`: it is the data of an undone lone start, and its newest write is not known to be anywhere else
 /// - `database`: what was read of it, which can tell on which side of a [HistoryBreak] it is
 /// - `isLogRead`: whether the bot has tried to read its write-ahead log, which it does only before a card
+@Copyable
 public record AsideCopy(
-        Address host, String path, long revision, boolean stranded, Optional<DatabaseEnd> database, boolean isLogRead) {
+        Address host, String path, long revision, boolean stranded, Optional<DatabaseEnd> database, boolean isLogRead)
+        implements AsideCopyBuilder.With {
     public static AsideCopy of(Address host, String path, DatabaseEnd database) {
         return new AsideCopy(host, path, database.revision(), false, Optional.of(database), false);
     }
@@ -21,13 +24,8 @@ public record AsideCopy(
 
     /// `owner` is empty if etcd could not start from that log.
     public AsideCopy withLog(Optional<WalIdentity> owner) {
-        return new AsideCopy(
-                host,
-                path,
-                revision,
-                stranded,
-                database.map(stored -> owner.map(stored::ownedBy).orElse(stored)),
-                true);
+        return withDatabase(database.map(stored -> owner.map(stored::ownedBy).orElse(stored)))
+                .withIsLogRead(true);
     }
 
     /// Whether its log has turned out to be damaged, missing, or somebody else's.

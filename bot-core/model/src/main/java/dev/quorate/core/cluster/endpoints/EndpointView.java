@@ -90,6 +90,10 @@ public sealed interface EndpointView {
         public DataPresence presence() {
             return DataPresence.of(revision, v2);
         }
+
+        public boolean isLeader() {
+            return memberId.equals(leader);
+        }
     }
 
     /// What was read right after a linearizable read on the same endpoint.

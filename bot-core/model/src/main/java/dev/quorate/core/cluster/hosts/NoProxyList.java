@@ -1,11 +1,11 @@
 package dev.quorate.core.cluster.hosts;
 
+import dev.quorate.core.cluster.members.Address;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The hosts that `NO_PROXY` exempts. Nothing is looked up in DNS: a range matches only a URL that has an address.
@@ -31,8 +31,8 @@ public record NoProxyList(List<String> entries) {
     private static boolean matches(String entry, String name, int port) {
         var range = CIDR_RANGE.matcher(entry);
         if (range.matches()) {
-            var network = parseAddress(range.group(1));
-            var host = parseAddress(name);
+            var network = Address.parseIpLiteral(range.group(1));
+            var host = Address.parseIpLiteral(name);
             var bits = Integer.parseInt(range.group(2));
             return network.isPresent() && host.isPresent() && isInSubnet(host.get(), network.get(), bits);
         }
@@ -47,9 +47,9 @@ public record NoProxyList(List<String> entries) {
         if (pattern.equals("*")) {
             return true;
         }
-        var address = parseAddress(host);
+        var address = Address.parseIpLiteral(host);
         if (address.isPresent()) {
-            return address.equals(parseAddress(pattern));
+            return address.equals(Address.parseIpLiteral(pattern));
         }
         return ("." + host.replaceFirst("\\.$", "")).endsWith("." + pattern.replaceAll("^\\*?\\.|\\.$", ""));
     }
@@ -61,13 +61,5 @@ public record NoProxyList(List<String> entries) {
                 && new BigInteger(1, host.getAddress())
                         .shiftRight(rest)
                         .equals(new BigInteger(1, network.getAddress()).shiftRight(rest));
-    }
-
-    private static Optional<InetAddress> parseAddress(String text) {
-        try {
-            return Optional.of(InetAddress.ofLiteral(text));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
     }
 }

@@ -18,6 +18,13 @@ public final class UnitUrls {
                 .toList();
     }
 
+    /// Returns the peer URLs in `initial-cluster`.
+    public static List<Url> initialPeers(HostView.UnitFacts unit) {
+        return Arrays.stream(unit.setting("ETCD_INITIAL_CLUSTER").orElse("").split(",", -1))
+                .flatMap(seat -> Url.parse(seat.substring(seat.indexOf('=') + 1).strip()).stream())
+                .toList();
+    }
+
     /// Returns the client ports, or none if the settings do not name them.
     public static SortedSet<Integer> clientPorts(HostView.UnitFacts unit) {
         return Stream.of("ETCD_LISTEN_CLIENT_URLS", "ETCD_ADVERTISE_CLIENT_URLS")

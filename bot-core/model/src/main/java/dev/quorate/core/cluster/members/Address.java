@@ -1,11 +1,16 @@
 package dev.quorate.core.cluster.members;
 
+import com.google.common.base.CharMatcher;
+import java.net.InetAddress;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The IP address or DNS name of a host. It contains only `[A-Za-z0-9._:-]` and never starts with `-`, so in an
 /// argument list it cannot become an option or a second argument.
 public record Address(String value) implements Comparable<Address> {
     private static final int MAX_LENGTH = 253;
+    private static final CharMatcher ALLOWED =
+            CharMatcher.inRange('a', 'z').or(CharMatcher.inRange('A', 'Z')).or(CharMatcher.anyOf("0123456789._:-"));
     private static final Pattern LOCAL = Pattern.compile("(?i)localhost\\.?|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
 
     public Address {
@@ -15,25 +20,21 @@ public record Address(String value) implements Comparable<Address> {
     }
 
     public static boolean isValid(String text) {
-        if (text.isEmpty() || text.length() > MAX_LENGTH || text.charAt(0) == '-') {
-            return false;
-        }
-        for (var at = 0; at < text.length(); at++) {
-            if (!isAllowedCharacter(text.charAt(at))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Allows only ASCII, whose last letter is z.
-    private static boolean isAllowedCharacter(int c) {
-        return c <= 'z' && (Character.isLetterOrDigit(c) || "._:-".indexOf(c) >= 0);
+        return !text.isEmpty() && text.length() <= MAX_LENGTH && text.charAt(0) != '-' && ALLOWED.matchesAllOf(text);
     }
 
     /// Whether it is an IP address, and no name.
     public boolean isIpAddress() {
         return value.matches("[0-9.]+|.*:.*");
+    }
+
+    /// Returns empty for a name, which is not looked up.
+    public static Optional<InetAddress> parseIpLiteral(String text) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(text));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /// Whether it means "this machine", as `localhost` does, and so names no particular host.

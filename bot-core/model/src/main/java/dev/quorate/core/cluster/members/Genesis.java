@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,6 +31,19 @@ public record Genesis(ClusterId clusterId, SortedMap<String, MemberId> memberIds
         public Founder {
             peerUrls = List.copyOf(peerUrls);
         }
+    }
+
+    /// Reads the value of `--initial-cluster`. A member with several peer URLs is listed there once for each.
+    public static List<Founder> parseFounders(String list) {
+        var urlsByName = new LinkedHashMap<String, List<Url>>();
+        for (var seat : list.split(",", -1)) {
+            var parts = List.of(seat.strip().split("=", 2));
+            var urls = urlsByName.computeIfAbsent(parts.getFirst(), _ -> new ArrayList<>());
+            Url.parse(parts.getLast()).ifPresent(urls::add);
+        }
+        return urlsByName.entrySet().stream()
+                .map(one -> new Founder(one.getKey(), one.getValue()))
+                .toList();
     }
 
     /// Computes the ids. Returns empty if etcd would refuse the list or read it differently: it is empty, a founder

@@ -10,8 +10,6 @@ import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.Genesis;
 import dev.quorate.core.cluster.members.MemberId;
-import dev.quorate.core.cluster.members.Url;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -173,20 +171,7 @@ public record Lineage(
     private static Optional<Genesis> genesisOf(HostView host) {
         return host.unit().flatMap(unit -> {
             var token = unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN);
-            return unit.setting("ETCD_INITIAL_CLUSTER").flatMap(list -> Genesis.of(token, parseFounders(list)));
+            return unit.setting("ETCD_INITIAL_CLUSTER").flatMap(list -> Genesis.of(token, Genesis.parseFounders(list)));
         });
-    }
-
-    /// A member with several peer URLs is listed once for each.
-    private static List<Genesis.Founder> parseFounders(String list) {
-        return Arrays.stream(list.split(",", -1))
-                .map(seat -> List.of(seat.strip().split("=", 2)))
-                .collect(Collectors.groupingBy(
-                        List::getFirst,
-                        Collectors.flatMapping(seat -> Url.parse(seat.getLast()).stream(), Collectors.toList())))
-                .entrySet()
-                .stream()
-                .map(seat -> new Genesis.Founder(seat.getKey(), seat.getValue()))
-                .toList();
     }
 }

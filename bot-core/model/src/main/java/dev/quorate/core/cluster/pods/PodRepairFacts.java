@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster.pods;
 
+import dev.quorate.core.annotation.Copyable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,13 +13,15 @@ import java.util.stream.Stream;
 /// - `containers`: the pod's ephemeral containers, the oldest first
 /// - `shellImage`: the image for a helper, also if a person adds that
 /// - `hookScript`: the text of the file that the preStop hook runs, without secrets; empty if it was not read
+@Copyable
 public record PodRepairFacts(
         Optional<String> helperImage,
         Optional<String> usualImage,
         boolean isHoldSeen,
         List<Ephemeral> containers,
         String shellImage,
-        Optional<String> hookScript) {
+        Optional<String> hookScript)
+        implements PodRepairFactsBuilder.With {
     /// It names its registry, because CRI-O refuses a short name that could be in several.
     public static final String DEFAULT_HELPER_IMAGE = "docker.io/library/busybox:1.37";
 

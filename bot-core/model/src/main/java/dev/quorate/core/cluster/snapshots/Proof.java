@@ -17,6 +17,11 @@ public record Proof(
         OptionalLong unleasedKeys,
         OptionalLong permanentKeys) {
 
+    /// For a test that has counted no keys.
+    public static Proof of(Kind kind, Instant at, String detail) {
+        return new Proof(kind, at, detail, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
+    }
+
     public enum Kind {
         /// A real etcd was restored from it, started, and served its data.
         RESTORED("restored"),

@@ -222,8 +222,12 @@ public enum VersionEffect {
 
     /// Everything, without the final period: `etcd 3.6.2 may panic ... (etcd-io/etcd#20340). Install ...`.
     public String words(Version version) {
-        return "etcd " + version + " " + effect + " (" + source + "). " + Character.toUpperCase(remedy.charAt(0))
-                + remedy.substring(1);
+        return describeIn(version) + " " + Character.toUpperCase(remedy.charAt(0)) + remedy.substring(1);
+    }
+
+    /// Like `words`, without the remedy.
+    public String describeIn(Version version) {
+        return "etcd " + version + " " + effect + " (" + source + ").";
     }
 
     public Moment moment() {

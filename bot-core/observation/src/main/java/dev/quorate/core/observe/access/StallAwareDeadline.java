@@ -1,10 +1,9 @@
 package dev.quorate.core.observe.access;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.text.Amounts;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,13 +48,13 @@ public record StallAwareDeadline(Clock clock) {
                 return excused.apply(
                         measured.result(), "I was too slow to tell, as I waited for a CPU during " + share);
             }
-            allowed = Collections.min(List.of(extendDeadline(within, took, own), left));
+            allowed = Comparators.min(extendDeadline(within, took, own), left);
         }
     }
 
     /// A failure that came early, such as a wrong certificate, is an answer.
     private static boolean hasTimedOut(Duration took, Duration within) {
-        return took.compareTo(Collections.min(List.of(within.dividedBy(2), SHORTEST_STEP))) >= 0;
+        return took.compareTo(Comparators.min(within.dividedBy(2), SHORTEST_STEP)) >= 0;
     }
 
     private static Duration extendDeadline(Duration within, Duration took, Duration own) {

@@ -193,7 +193,7 @@ public final class ClusterHistory {
                 ? new Past.Point(
                         at.getEpochSecond(),
                         true,
-                        status.leader().equals(status.memberId()),
+                        status.isLeader(),
                         reading instanceof EndpointView.Current
                                 ? (int) evidence.took().toMillis()
                                 : none,

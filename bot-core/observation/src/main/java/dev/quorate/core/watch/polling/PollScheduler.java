@@ -1,9 +1,8 @@
 package dev.quorate.core.watch.polling;
 
+import com.google.common.collect.Comparators;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -130,7 +129,7 @@ public final class PollScheduler {
 
     /// How long a cluster waits between two new connections. Half a poll is taken off, since the next poll opens it.
     Duration betweenNewConnections() {
-        return Collections.max(List.of(connectionCycle, pollInterval)).minus(pollInterval.dividedBy(2));
+        return Comparators.max(connectionCycle, pollInterval).minus(pollInterval.dividedBy(2));
     }
 
     /// Returns when the cluster with this first sample opens its first new connection. The first poll's connections
@@ -150,7 +149,7 @@ public final class PollScheduler {
     }
 
     public Duration sampleInterval() {
-        return Collections.max(List.of(sampleCycle, pollInterval.multipliedBy(POLLS_BETWEEN_SAMPLES)));
+        return Comparators.max(sampleCycle, pollInterval.multipliedBy(POLLS_BETWEEN_SAMPLES));
     }
 
     /// Returns when the cluster at this share of the list takes its first sample.
@@ -302,7 +301,7 @@ public final class PollScheduler {
     private void awaitEndOfTurn(CountDownLatch ended) {
         var left = TURN_LENGTH;
         for (var count = 0; count < MAX_TURNS && left.isPositive() && ended.getCount() > 0; count++) {
-            var within = Collections.min(List.of(left, TURN_LENGTH));
+            var within = Comparators.min(left, TURN_LENGTH);
             left = clock.measureStall(() -> endsWithin(ended, within)).lost();
             urgentUnderWay.add(ended);
         }

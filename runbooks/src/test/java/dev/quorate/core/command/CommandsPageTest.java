@@ -1,12 +1,8 @@
-package dev.quorate.runbooks;
+package dev.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.command.CommandButton;
-import dev.quorate.core.command.CommandForm;
-import dev.quorate.core.command.FormField;
-import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,13 +36,15 @@ final class CommandsPageTest {
         }
         assertThat(Files.readString(PAGE)).contains(START + tables + END);
         assertThat(grammar.listCommandForms())
-                .allMatch(commandForm -> tables.contains("`" + commandForm.usage() + "`"));
+                .allMatch(commandForm ->
+                        tables.contains("`" + commandForm.command().phrase().usage() + "`"));
     }
 
     private String table(String kind) {
         return grammar.listCommandForms().stream()
-                .filter(commandForm -> commandForm.helpHeading().equals(kind))
-                .map(commandForm -> "| `" + commandForm.usage() + "` | " + commandForm.summary() + " |\n")
+                .filter(commandForm -> commandForm.command().helpHeading().equals(kind))
+                .map(commandForm ->
+                        "| `" + commandForm.command().phrase().usage() + "` | " + commandForm.summary() + " |\n")
                 .collect(Collectors.joining("", "## " + kind + "\n\n| say | for |\n|---|---|\n", "\n"));
     }
 
