@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /// Connects directly to a member with a short name such as `etcd-0.etcd`, which resolves only in its own namespace.
@@ -86,17 +85,16 @@ public final class ShortNameDialer implements SshTunnelPort {
     @Override
     public Socket open(Url endpoint, Duration deadline) throws IOException {
         var until = Deadline.afterExactly(deadline);
-        var address = new InetSocketAddress(resolve(endpoint, until), endpoint.port());
+        var found = Sockets.awaitLookup(() -> findFirstAddress(endpoint), until);
+        var address = new InetSocketAddress(found, endpoint.port());
         return Sockets.connectDirectly(address, until.remainingMillis());
     }
 
-    /// A lookup cannot be interrupted and would occupy the carrier of a virtual thread, so it has a real one.
-    private InetAddress resolve(Url endpoint, Deadline until) throws IOException {
-        var lookup = new FutureTask<>(() -> listNamesToTry(endpoint).stream()
+    private InetAddress findFirstAddress(Url endpoint) throws UnknownHostException {
+        return listNamesToTry(endpoint).stream()
                 .flatMap(name -> findAddress(name).stream())
-                .findFirst());
-        Thread.ofPlatform().daemon().name("resolve-" + endpoint.host()).start(lookup);
-        return until.await(lookup).orElseThrow(() -> new UnknownHostException(endpoint.host()));
+                .findFirst()
+                .orElseThrow(() -> new UnknownHostException(endpoint.host()));
     }
 
     private Optional<InetAddress> findAddress(String name) {

@@ -3,9 +3,9 @@ package dev.quorate.etcd.connection;
 import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.network.Sockets;
 import dev.quorate.core.network.VirtualSocket;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.SshTunnelPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
@@ -33,9 +33,10 @@ final class MemberSocket extends VirtualSocket {
 
     @Override
     public void connect(SocketAddress placeholder, int millis) throws IOException {
+        var time = Duration.ofMillis(millis);
         var opened = tunnel.isPresent()
-                ? tunnel.get().open(endpoint, Duration.ofMillis(millis))
-                : Sockets.connectDirectly(new InetSocketAddress(endpoint.host(), endpoint.port()), millis);
+                ? tunnel.get().open(endpoint, time)
+                : Sockets.resolveAndConnect(endpoint.host(), endpoint.port(), Deadline.afterExactly(time));
         plain = opened;
         if (isClosed()) {
             opened.close();

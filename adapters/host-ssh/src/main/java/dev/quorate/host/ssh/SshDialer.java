@@ -1,17 +1,13 @@
 package dev.quorate.host.ssh;
 
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
-import dev.quorate.core.cluster.members.Address;
-import dev.quorate.core.network.Sockets;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -129,10 +125,6 @@ final class SshDialer {
             disconnect(client);
         }
         return result;
-    }
-
-    static Socket connectDirectly(Address host, int port, Deadline deadline) throws IOException {
-        return Sockets.connectDirectly(new InetSocketAddress(host.value(), port), deadline.remainingMillis());
     }
 
     static boolean isAlive(SSHClient client) {

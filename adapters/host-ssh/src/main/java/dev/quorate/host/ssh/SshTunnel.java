@@ -3,6 +3,7 @@ package dev.quorate.host.ssh;
 import dev.quorate.core.cluster.hosts.HostView.Obstacle;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.network.Sockets;
 import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.host.script.ScriptOutcome;
@@ -65,7 +66,7 @@ public final class SshTunnel implements SshTunnelPort {
         try {
             return from.isPresent()
                     ? from.get().open(remoteUrl(endpoint).address(), endpoint.port(), until)
-                    : SshDialer.connectDirectly(endpoint.address(), endpoint.port(), until);
+                    : Sockets.resolveAndConnect(endpoint.address().value(), endpoint.port(), until);
         } catch (ForwardingException e) {
             var failure = e.failure();
             // A host that is off looks the same as without a tunnel. An sshd that refuses says nothing about etcd.
