@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.metrics.Metric;
 import dev.quorate.core.cluster.metrics.Metrics;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.etcd.connection.AuthTokens;
@@ -14,8 +15,6 @@ import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
 import dev.quorate.etcd.connection.NoAnswerCause;
 import dev.quorate.etcd.connection.TlsContextCache;
-import dev.quorate.etcd.snapshot.PartialSnapshot;
-import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.etcd.snapshot.SnapshotStream;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.SnapshotResponse;
@@ -36,22 +35,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /// Finds out what a member holds, without keeping any of it.
-final class KeyspaceReader {
+record KeyspaceReader(GrpcDialer dialer, AuthTokens authTokens, Path directory) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final long PING_SECONDS = 20;
 
     /// How often the disk is checked while a snapshot arrives.
     private static final long SPACE_CHECK_BYTES = 32L << 20;
-
-    private final GrpcDialer dialer;
-    private final AuthTokens authTokens;
-    private final Path directory;
-
-    KeyspaceReader(GrpcDialer dialer, AuthTokens authTokens, Path directory) {
-        this.dialer = dialer;
-        this.authTokens = authTokens;
-        this.directory = directory;
-    }
 
     /// Empty if the member does not tell.
     <T> Optional<T> readClientKeys(Url endpoint, Duration within, Function<ClientKeysReader, T> reading) {
@@ -118,8 +107,8 @@ final class KeyspaceReader {
     /// open: nobody can open it, and not even a crash leaves it behind.
     private Usage readUsage(Url endpoint, Deadline deadline) {
         try {
-            new SnapshotDirectory(directory).create();
-            var path = Files.createTempFile(directory, "space", PartialSnapshot.FILE_SUFFIX);
+            PrivateFiles.createFolder(directory);
+            var path = Files.createTempFile(directory, "space", PrivateFiles.PARTIAL_SUFFIX);
             try (var file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
                 download(endpoint, deadline, file);

@@ -1,5 +1,6 @@
 package dev.quorate.snapshot;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 /// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
 public record FolderFileStorage(Path root, String cluster) implements FileStorage {
-    private static final String PARTIAL_SUFFIX = ".part";
     private static final long SPACE_CHECK_BYTES = 8L << 20;
 
     @Override
@@ -79,7 +78,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
                 Files.createDirectories(folder());
                 // What a crash left may be of a snapshot that is never copied again.
                 for (var left : listNames()) {
-                    if (left.endsWith(EncryptedStorage.COPY_SUFFIX + PARTIAL_SUFFIX)
+                    if (left.endsWith(EncryptedStorage.COPY_SUFFIX + PrivateFiles.PARTIAL_SUFFIX)
                             && !name.startsWith(".")
                             && !left.startsWith(".")) {
                         delete(left);
@@ -113,7 +112,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
 
         FileUpload(Path target) throws IOException {
             this.target = target;
-            partialFile = target.resolveSibling(target.getFileName() + PARTIAL_SUFFIX);
+            partialFile = target.resolveSibling(target.getFileName() + PrivateFiles.PARTIAL_SUFFIX);
             Files.deleteIfExists(partialFile);
             file = FileChannel.open(partialFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         }
@@ -145,10 +144,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
         @Override
         public void commit() throws IOException {
             file.force(true);
-            Files.move(partialFile, target, StandardCopyOption.ATOMIC_MOVE);
-            try (var parent = FileChannel.open(folder(), StandardOpenOption.READ)) {
-                parent.force(true);
-            }
+            PrivateFiles.rename(partialFile, target);
         }
 
         @Override

@@ -1,13 +1,14 @@
 package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.store.file.PrivateFiles;
 import dev.quorate.store.file.SigningKeyFile;
 import dev.quorate.store.file.StoreDisk;
+import dev.quorate.store.file.StoreFile;
 import dev.quorate.store.file.WriterLock;
 import dev.quorate.store.table.OutboxTables;
 import dev.quorate.store.table.RowSigner;
@@ -41,7 +42,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
     /// schema up to date. Refuses a file that another process writes, that is damaged, or that is not a store.
     public static SqliteAuditRecord open(Path file) {
         try {
-            PrivateFiles.makeDirectory(PrivateFiles.parentOf(file));
+            PrivateFiles.createFolder(StoreFile.parentOf(file));
             var writerLock = WriterLock.acquire(file);
             try {
                 return openLocked(file, writerLock);
@@ -55,7 +56,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
     }
 
     private static SqliteAuditRecord openLocked(Path file, WriterLock writerLock) throws IOException, SQLException {
-        var isNew = PrivateFiles.createStoreFile(file);
+        var isNew = StoreFile.create(file);
         try {
             var source = SqliteFile.openForWriting(file);
             SqliteFile.requireIntact(file, source);
@@ -63,7 +64,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
             return openAndSign(file, source, writerLock);
         } catch (IOException | SQLException | RuntimeException e) {
             if (isNew) {
-                PrivateFiles.deleteIfEmpty(file);
+                StoreFile.deleteIfEmpty(file);
             }
             throw e;
         }
@@ -105,7 +106,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
                         this,
                         outbox(),
                         inbox(),
-                        new StoreDisk(PrivateFiles.parentOf(file)),
+                        new StoreDisk(StoreFile.parentOf(file)),
                         HostOutputSpool.NONE,
                         RevisionStore.NONE,
                         IncidentRecord.NONE)

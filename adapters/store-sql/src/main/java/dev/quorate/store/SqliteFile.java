@@ -2,9 +2,10 @@ package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.store.file.PrivateFiles;
+import dev.quorate.store.file.StoreFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ public final class SqliteFile {
 
     public static DataSource openForWriting(Path file) throws IOException {
         var libraryFolder = nativeLibraryFolder(file);
-        PrivateFiles.makeDirectory(libraryFolder);
+        PrivateFiles.createFolder(libraryFolder);
         // The copy in use stays, and so holds its space for the next start.
         if (!libraryFolder.toString().equals(System.getProperty("org.sqlite.tmpdir"))) {
             deleteOldLibraries(libraryFolder);
@@ -108,7 +109,7 @@ public final class SqliteFile {
     }
 
     private static Path nativeLibraryFolder(Path file) {
-        return PrivateFiles.parentOf(file).resolve("native");
+        return StoreFile.parentOf(file).resolve("native");
     }
 
     /// The driver must unpack its native library where it may be executed, which /tmp often forbids. It reads the

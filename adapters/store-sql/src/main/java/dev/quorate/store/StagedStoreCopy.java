@@ -1,16 +1,16 @@
 package dev.quorate.store;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.AuditCheckpoint;
-import dev.quorate.store.file.PrivateFiles;
+import dev.quorate.store.file.StoreFile;
 import dev.quorate.store.table.RecordVerification;
 import dev.quorate.store.table.StoreLabel;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
@@ -46,11 +46,9 @@ final class StagedStoreCopy implements AutoCloseable {
         var source = SqliteFile.openCopy(file());
         Jdbi.create(source).useHandle(handle -> StoreLabel.BACKUP.add(handle, made));
         SqliteFile.requireIntact(file(), source);
-        sync(file());
+        PrivateFiles.sync(file());
         if (secret.isPresent()) {
-            PrivateFiles.createIfMissing(keyFile());
-            Files.writeString(keyFile(), secret.get() + "\n");
-            sync(keyFile());
+            PrivateFiles.write(keyFile(), (secret.get() + "\n").getBytes(StandardCharsets.UTF_8));
         }
         try (var copy = SqliteAuditRecord.openForReading(file())) {
             return switch (copy.verify(Optional.empty())) {
@@ -84,7 +82,7 @@ final class StagedStoreCopy implements AutoCloseable {
             }
             throw e;
         }
-        PrivateFiles.syncDirectory(PrivateFiles.parentOf(target));
+        PrivateFiles.sync(StoreFile.parentOf(target));
     }
 
     /// A link fails if the name is taken, whereas a move only checks first. Some file systems have no links.
@@ -93,12 +91,6 @@ final class StagedStoreCopy implements AutoCloseable {
             Files.createLink(target, file);
         } catch (FileSystemException | UnsupportedOperationException _) {
             Files.move(file, target);
-        }
-    }
-
-    private static void sync(Path file) throws IOException {
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
         }
     }
 

@@ -4,8 +4,8 @@ import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.text.TextEscaper;
-import dev.quorate.store.file.PrivateFiles;
 import dev.quorate.store.file.SigningKeyFile;
+import dev.quorate.store.file.StoreFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -60,14 +60,14 @@ public record StoreBackup(Path file) {
                 throw new StoreException(taken + " exists, and I overwrite nothing. Name a new file.");
             }
         }
-        try (var copy = new StagedStoreCopy(PrivateFiles.parentOf(file))) {
+        try (var copy = new StagedStoreCopy(StoreFile.parentOf(file))) {
             store.copyInto(copy.file());
             var end = copy.labelAndVerify("I wrote no backup: the record", secret, now);
             copy.publish(file);
             return end;
         } catch (IOException | SQLException | JdbiException e) {
             throw new StoreException(
-                    "I wrote no backup into " + PrivateFiles.parentOf(file) + ": " + describeFailure(e), e);
+                    "I wrote no backup into " + StoreFile.parentOf(file) + ": " + describeFailure(e), e);
         }
     }
 

@@ -1,7 +1,8 @@
 package dev.quorate.store;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import dev.quorate.store.file.PrivateFiles;
+import dev.quorate.store.file.StoreFile;
 import dev.quorate.store.file.WriterLock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +24,9 @@ public record StoreRestorer(StoreBackup backup) {
     /// Returns the folder that the former store was moved to, if there was one.
     public Optional<Path> restoreTo(Path storeFile) {
         try {
-            PrivateFiles.makeDirectory(PrivateFiles.parentOf(storeFile));
+            PrivateFiles.createFolder(StoreFile.parentOf(storeFile));
             var file = Files.exists(storeFile) ? storeFile.toRealPath() : storeFile;
-            var owner = Files.getOwner(Files.exists(file) ? file : PrivateFiles.parentOf(file));
+            var owner = Files.getOwner(Files.exists(file) ? file : StoreFile.parentOf(file));
             try (var _ = WriterLock.acquire(file)) {
                 setOwner(withSuffix(file, ".lock"), owner);
                 return replaceWithBackup(file, owner);
@@ -36,7 +37,7 @@ public record StoreRestorer(StoreBackup backup) {
     }
 
     private Optional<Path> replaceWithBackup(Path file, UserPrincipal owner) throws IOException, SQLException {
-        try (var copy = backup.stageCopy(PrivateFiles.parentOf(file))) {
+        try (var copy = backup.stageCopy(StoreFile.parentOf(file))) {
             setOwner(copy.file(), owner);
             setOwner(StagedStoreCopy.keyFileOf(copy.file()), owner);
             var aside = moveOldFilesAside(file, owner);
@@ -53,7 +54,7 @@ public record StoreRestorer(StoreBackup backup) {
         if (former.isEmpty()) {
             return Optional.empty();
         }
-        var aside = Files.createTempDirectory(PrivateFiles.parentOf(file), "before-restore-");
+        var aside = Files.createTempDirectory(StoreFile.parentOf(file), "before-restore-");
         for (var one : former) {
             Files.move(one, aside.resolve(one.getFileName()));
         }

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.serve;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.text.Sha256;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.StoreSettings;
@@ -108,9 +109,7 @@ public final class ReloadSocket {
     }
 
     private ServerSocketChannel open() throws IOException {
-        Files.createDirectories(
-                Objects.requireNonNull(socket.getParent()),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivateFiles.createFolder(Objects.requireNonNull(socket.getParent()));
         if (Files.exists(socket)) {
             removeStaleSocket();
         }

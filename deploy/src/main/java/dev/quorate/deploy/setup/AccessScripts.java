@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.file.ResourceText;
 import dev.quorate.core.settings.ShellWords;
 import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,11 +46,11 @@ record AccessScripts(
     /// One login to set up. `destinations` are the addresses to which the bot may forward from there.
     private record Grant(String role, SshRoute route, Set<String> destinations) {}
 
-    String renderGrant() throws IOException {
+    String renderGrant() {
         return render(GRANT, listGrants(), AccessScripts::formatGrant);
     }
 
-    String renderRevoke() throws IOException {
+    String renderRevoke() {
         return render(REVOKE, listGrants(), Grant::role);
     }
 
@@ -130,17 +130,15 @@ record AccessScripts(
         return "on_host " + arguments.apply(grant) + " " + formatSshArguments(grant.route());
     }
 
-    private String render(String name, List<Grant> grants, Function<Grant, String> arguments) throws IOException {
+    private String render(String name, List<Grant> grants, Function<Grant, String> arguments) {
         var calls = grants.stream()
                 .map(grant -> formatCall(grant, arguments))
                 .collect(Collectors.joining("\n", HOSTS_HEADING, ""));
-        try (var template = Objects.requireNonNull(AccessScripts.class.getResourceAsStream(name))) {
-            return new String(template.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("@KEY@", bareKey())
-                    .replace("@MEMBER_USER@", user.orElse(HOST_USER))
-                    .replace("@JUMP_USER@", JUMP_USER)
-                    .replace("# @HOSTS@", calls);
-        }
+        return ResourceText.read(AccessScripts.class, name)
+                .replace("@KEY@", bareKey())
+                .replace("@MEMBER_USER@", user.orElse(HOST_USER))
+                .replace("@JUMP_USER@", JUMP_USER)
+                .replace("# @HOSTS@", calls);
     }
 
     private List<Grant> listGrants() {

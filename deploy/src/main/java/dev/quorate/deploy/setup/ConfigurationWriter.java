@@ -1,5 +1,6 @@
 package dev.quorate.deploy.setup;
 
+import dev.quorate.core.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -64,9 +65,8 @@ final class ConfigurationWriter {
         try {
             Files.createDirectories(config.resolveSibling(".").normalize());
             for (var file : files.entrySet()) {
-                made.add(Files.createFile(
-                        file.getKey(),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+                PrivateFiles.create(file.getKey());
+                made.add(file.getKey());
                 Files.writeString(file.getKey(), file.getValue().content());
                 if (!file.getValue().isSecret()) {
                     makeReadable(file.getKey());

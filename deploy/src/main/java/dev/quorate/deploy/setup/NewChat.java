@@ -1,12 +1,12 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.chats.ChatKind.RequiredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ public record NewChat(ChatKind kind, String room, Map<String, String> keys) {
             return false;
         }
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            PrivateFiles.create(file);
             Files.writeString(file, token + "\n");
         } catch (IOException e) {
             throw new SetupException(

@@ -3,22 +3,18 @@ package dev.quorate.etcd.snapshot;
 import dev.quorate.core.cluster.data.DatabaseEnd;
 import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.file.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot that is being written, readable by us alone. Closing it without keeping it deletes it.
 public final class PartialSnapshot extends OutputStream {
-    public static final String FILE_SUFFIX = ".part";
 
     /// The number of bytes between two checks of the free disk space.
     private static final long SPACE_CHECK_BYTES = 16L << 20;
@@ -49,17 +45,9 @@ public final class PartialSnapshot extends OutputStream {
     }
 
     static PartialSnapshot open(Path target, SnapshotDirectory directory, SpaceCheck space) throws IOException {
-        var partFile = target.resolveSibling(target.getFileName() + FILE_SUFFIX);
+        var partFile = target.resolveSibling(target.getFileName() + PrivateFiles.PARTIAL_SUFFIX);
         Files.deleteIfExists(partFile);
-        return new PartialSnapshot(partFile, target, directory, createPrivateFile(partFile), space);
-    }
-
-    /// A new file that only we may read: a snapshot holds every secret of the cluster.
-    static FileChannel createPrivateFile(Path path) throws IOException {
-        return FileChannel.open(
-                path,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return new PartialSnapshot(partFile, target, directory, PrivateFiles.openNew(partFile), space);
     }
 
     @Override
@@ -156,8 +144,7 @@ public final class PartialSnapshot extends OutputStream {
     void commit(Snapshot snapshot, Optional<String> endpoint) throws IOException {
         file.force(true);
         SnapshotMetadataFile.write(snapshot, endpoint);
-        Files.move(partFile, target, StandardCopyOption.ATOMIC_MOVE);
-        syncDirectory(target.resolveSibling("."));
+        PrivateFiles.rename(partFile, target);
     }
 
     @Override
@@ -166,12 +153,6 @@ public final class PartialSnapshot extends OutputStream {
         Files.deleteIfExists(partFile);
         if (!Files.exists(target)) {
             Files.deleteIfExists(SnapshotMetadataFile.pathFor(target));
-        }
-    }
-
-    static void syncDirectory(Path directory) throws IOException {
-        try (var opened = FileChannel.open(directory, StandardOpenOption.READ)) {
-            opened.force(true);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.members.Url;
 import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.cluster.snapshots.Snapshot;
 import dev.quorate.core.cluster.snapshots.SnapshotLogin;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.OffSiteStorage;
@@ -18,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     static boolean isValidName(String fileName) {
-        return !fileName.endsWith(PartialSnapshot.FILE_SUFFIX)
+        return !fileName.endsWith(PrivateFiles.PARTIAL_SUFFIX)
                 && !fileName.endsWith(SnapshotMetadataFile.FILE_SUFFIX)
                 && NAME.matcher(fileName).matches();
     }
@@ -64,8 +64,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     public void create() throws IOException {
-        Files.createDirectories(
-                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivateFiles.createFolder(directory);
     }
 
     @Override
@@ -127,7 +126,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     private boolean isLeftOver(String name) {
-        return name.endsWith(PartialSnapshot.FILE_SUFFIX)
+        return name.endsWith(PrivateFiles.PARTIAL_SUFFIX)
                 || (name.endsWith(SnapshotMetadataFile.FILE_SUFFIX)
                         && !hasFile(name.substring(0, name.length() - SnapshotMetadataFile.FILE_SUFFIX.length())));
     }
@@ -231,7 +230,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     @Override
     public void writeStateFile(StateFile stateFile, Set<String> lines) throws IOException {
         create();
-        SnapshotMetadataFile.replaceAtomically(
+        PrivateFiles.replace(
                 directory.resolve(stateFile.fileName()),
                 String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }

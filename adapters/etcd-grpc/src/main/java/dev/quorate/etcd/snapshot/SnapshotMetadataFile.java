@@ -2,12 +2,11 @@ package dev.quorate.etcd.snapshot;
 
 import dev.quorate.core.cluster.snapshots.Provenance;
 import dev.quorate.core.cluster.snapshots.Snapshot;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /// A snapshot's metadata, in a small file beside it, for the bot and for the person who restores it.
@@ -21,7 +20,7 @@ final class SnapshotMetadataFile {
     }
 
     static void write(Snapshot snapshot, Optional<String> endpoint) throws IOException {
-        replaceAtomically(
+        PrivateFiles.replace(
                 pathFor(Path.of(snapshot.path())),
                 SnapshotMetadata.of(snapshot, endpoint).toBytes());
     }
@@ -29,23 +28,6 @@ final class SnapshotMetadataFile {
     /// Replaces the metadata of a snapshot, and keeps its endpoint.
     static void rewrite(Snapshot snapshot) throws IOException {
         write(snapshot, load(Path.of(snapshot.path())).endpoint());
-    }
-
-    /// A crash leaves the old content or the new one.
-    static void replaceAtomically(Path path, byte[] content) throws IOException {
-        var part = path.resolveSibling(path.getFileName() + PartialSnapshot.FILE_SUFFIX);
-        Files.deleteIfExists(part);
-        try {
-            try (var file = PartialSnapshot.createPrivateFile(part);
-                    var out = Channels.newOutputStream(file)) {
-                out.write(content);
-                file.force(true);
-            }
-            Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
-            PartialSnapshot.syncDirectory(path.resolveSibling("."));
-        } finally {
-            Files.deleteIfExists(part);
-        }
     }
 
     /// Returns what the metadata says of the file at this path, whatever has become of the file.

@@ -1,8 +1,6 @@
 package dev.quorate.host.script;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.quorate.core.file.ResourceText;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,13 +89,6 @@ public enum HostScript {
     }
 
     private static String loadResource(String name) {
-        try (var stream = HostScript.class.getResourceAsStream("/dev/quorate/host/" + name)) {
-            if (stream == null) {
-                throw new IllegalStateException("the script " + name + " is not in the jar");
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the script " + name, e);
-        }
+        return ResourceText.read(HostScript.class, "/dev/quorate/host/" + name);
     }
 }

@@ -3,15 +3,13 @@ package dev.quorate.http.page;
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
+import dev.quorate.core.file.ResourceText;
 import dev.quorate.core.notice.PodNames;
 import dev.quorate.core.text.Sha256;
 import dev.quorate.core.text.TextEscaper;
 import dev.quorate.http.HttpReply;
 import dev.quorate.http.Routes;
-import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,10 +92,6 @@ final class PageTemplates {
     }
 
     private static String readResource(String name) {
-        try (var file = Objects.requireNonNull(PageTemplates.class.getResourceAsStream(name), name)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read(PageTemplates.class, name);
     }
 }

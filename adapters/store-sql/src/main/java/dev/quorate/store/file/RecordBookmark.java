@@ -1,5 +1,6 @@
 package dev.quorate.store.file;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.run.AuditCheckpoint;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -77,7 +78,7 @@ public final class RecordBookmark {
 
     /// An interrupt would close a channel, and a run that is being parked must still leave its mark.
     private void write(String text) throws IOException {
-        PrivateFiles.makeDirectory(PrivateFiles.parentOf(file));
+        PrivateFiles.createFolder(StoreFile.parentOf(file));
         PrivateFiles.createIfMissing(file);
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
             out.write((text + " ".repeat(LINE_LENGTH - 1 - text.length()) + "\n").getBytes(StandardCharsets.US_ASCII));

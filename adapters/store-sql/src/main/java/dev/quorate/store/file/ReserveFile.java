@@ -1,5 +1,6 @@
 package dev.quorate.store.file;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.recording.StoreOutage;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -3,15 +3,12 @@ package dev.quorate.store.file;
 import dev.quorate.core.cluster.data.Sighting;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.ClusterName;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.store.RevisionStore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -103,18 +100,9 @@ public final class RevisionFiles implements RevisionStore {
 
     /// Replaces the file atomically, even across a power cut.
     private void write(ClusterName cluster, Path file, String text) {
-        var next = folder.resolve(file.getFileName() + ".next");
         try {
-            PrivateFiles.makeDirectory(folder);
-            PrivateFiles.createIfMissing(next);
-            try (var channel = FileChannel.open(next, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-                var line = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
-                while (line.hasRemaining()) {
-                    channel.write(line);
-                }
-                channel.force(true);
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            PrivateFiles.createFolder(folder);
+            PrivateFiles.replace(file, text.getBytes(StandardCharsets.US_ASCII));
             unwritten.remove(file);
         } catch (IOException e) {
             if (unwritten.put(file, text) == null) {

@@ -1,5 +1,6 @@
 package dev.quorate.store.file;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +18,9 @@ public record SharedSigningKey(String secret, Path seen) {
 
     public void rememberSigned() {
         try {
-            Files.createDirectories(PrivateFiles.parentOf(seen));
+            Files.createDirectories(StoreFile.parentOf(seen));
             PrivateFiles.createIfMissing(seen);
-            PrivateFiles.syncDirectory(PrivateFiles.parentOf(seen));
+            PrivateFiles.sync(StoreFile.parentOf(seen));
         } catch (IOException e) {
             throw new StoreException("the file " + seen + " cannot be created; write another store-folder", e);
         }

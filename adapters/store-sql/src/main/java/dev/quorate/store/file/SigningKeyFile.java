@@ -1,13 +1,11 @@
 package dev.quorate.store.file;
 
+import dev.quorate.core.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -25,7 +23,7 @@ public record SigningKeyFile(Path file, String secret, boolean isSigned) {
         var random = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(random);
         var made = new SigningKeyFile(file, HexFormat.of().formatHex(random), false);
-        made.write();
+        PrivateFiles.write(made.temporaryPath(), (made.secret() + "\n").getBytes(StandardCharsets.UTF_8));
         return made;
     }
 
@@ -45,15 +43,6 @@ public record SigningKeyFile(Path file, String secret, boolean isSigned) {
         return Files.readString(file, StandardCharsets.UTF_8).strip();
     }
 
-    private void write() throws IOException {
-        Files.deleteIfExists(temporaryPath());
-        PrivateFiles.createIfMissing(temporaryPath());
-        try (var channel = FileChannel.open(temporaryPath(), StandardOpenOption.WRITE)) {
-            channel.write(StandardCharsets.UTF_8.encode(secret + "\n"));
-            channel.force(true);
-        }
-    }
-
     private Path temporaryPath() {
         return file.resolveSibling(file.getFileName() + ".new");
     }
@@ -61,8 +50,7 @@ public record SigningKeyFile(Path file, String secret, boolean isSigned) {
     /// Gives the file its final name. That is durable when this returns.
     public void markSigned() {
         try {
-            Files.move(temporaryPath(), file, StandardCopyOption.ATOMIC_MOVE);
-            PrivateFiles.syncDirectory(PrivateFiles.parentOf(file));
+            PrivateFiles.rename(temporaryPath(), file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

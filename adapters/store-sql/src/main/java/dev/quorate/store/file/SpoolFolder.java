@@ -1,6 +1,7 @@
 package dev.quorate.store.file;
 
 import com.google.common.io.MoreFiles;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.run.RunId;
@@ -46,7 +47,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
     @Override
     public OutputFile create(RunId run) {
         try {
-            PrivateFiles.makeDirectory(folder);
+            PrivateFiles.createFolder(folder);
             return SpoolFile.open(createNextFile(run), disk, most);
         } catch (IOException e) {
             LOG.error("cannot save the host output that exceeds the audit record's limit in {}", folder, e);

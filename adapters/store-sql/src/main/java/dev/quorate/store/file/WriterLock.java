@@ -1,5 +1,6 @@
 package dev.quorate.store.file;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -50,7 +51,7 @@ public final class WriterLock implements AutoCloseable {
     private static Path lockPath(Path store) throws IOException {
         var real = Files.exists(store)
                 ? store.toRealPath()
-                : PrivateFiles.parentOf(store).toRealPath().resolve(store.getFileName());
+                : StoreFile.parentOf(store).toRealPath().resolve(store.getFileName());
         return real.resolveSibling(real.getFileName() + ".lock");
     }
 

@@ -1,14 +1,11 @@
 package dev.quorate.core.command;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.quorate.core.file.ResourceText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The subject of a command, and how people ask for it, from `examples.txt`.
@@ -29,11 +26,7 @@ record CommandExamples(String subject, List<String> phrases) {
     }
 
     static String readResource(String name) {
-        try (var file = Objects.requireNonNull(CommandExamples.class.getResourceAsStream(name))) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read(CommandExamples.class, name);
     }
 
     private static Map<String, CommandExamples> parse(String text) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.changelog;
 
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.BufferedInputStream;
@@ -13,12 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -170,17 +168,12 @@ public final class ChangeLogFolder {
 
     /// Creates an empty file that continues the log at this marker. Unlike a channel, an interrupt does not close it.
     FileOutputStream create(ChangeLogFile marker) throws IOException {
-        createFolder();
+        PrivateFiles.createFolder(path);
         var open = openPathOf(marker);
         Files.deleteIfExists(open);
-        Files.createFile(open, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        PrivateFiles.create(open);
         syncFolder();
         return new FileOutputStream(open.toFile());
-    }
-
-    private void createFolder() throws IOException {
-        Files.createDirectories(
-                path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     synchronized void writeMarker(ChangeLogFile marker) throws IOException {
@@ -192,7 +185,7 @@ public final class ChangeLogFolder {
 
     /// Keeps as much of a copy as can be read. Returns whether that is all of it.
     public boolean receive(ChangeLogFile file, InputStream bytes, Cancellation cancel) throws IOException {
-        createFolder();
+        PrivateFiles.createFolder(path);
         // Only its owner can read a temporary file. Another request may be fetching the same copy.
         var part = Files.createTempFile(path, "fetch-", ".part");
         try (var out = Files.newOutputStream(part)) {
@@ -316,10 +309,6 @@ public final class ChangeLogFolder {
 
     /// The last file is sealed at shutdown, when the thread is interrupted already.
     private void syncFolder() throws IOException {
-        UninterruptibleWrite.run(() -> {
-            try (var folder = FileChannel.open(path, StandardOpenOption.READ)) {
-                folder.force(true);
-            }
-        });
+        UninterruptibleWrite.run(() -> PrivateFiles.sync(path));
     }
 }

@@ -2,13 +2,11 @@ package dev.quorate.core.gate.keys;
 
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.past.RecordedSnapshotUses.PlannedDeletion;
+import dev.quorate.core.file.PrivateFiles;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +70,7 @@ public record KeyFolder(Path path) {
     static Path createUndoJournal(Path file) throws IOException {
         var journal = undoJournalOf(file);
         if (!Files.exists(journal)) {
-            Files.createFile(journal, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(file)));
+            PrivateFiles.create(journal);
             new KeyFolder(Objects.requireNonNull(file.getParent())).sync();
         }
         return journal;
@@ -80,20 +78,16 @@ public record KeyFolder(Path path) {
 
     /// Returns a new, empty file, which has an empty journal. A journal that is missing later was therefore lost.
     public Path createFiles() throws IOException {
-        Files.createDirectories(
-                path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivateFiles.createFolder(path);
         // Only its owner can read a temporary file.
         var file = Files.createTempFile(path, "", FILE_SUFFIX);
-        Files.createFile(journalOf(file), PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(file)));
+        PrivateFiles.create(journalOf(file));
         return file;
     }
 
     public void sync() throws IOException {
-        for (var folder : List.of(path, path.resolve(".."))) {
-            try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
+        PrivateFiles.sync(path);
+        PrivateFiles.sync(path.resolve(".."));
     }
 
     public static void delete(Path file) throws IOException {
