@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -22,13 +22,11 @@ public final class ContainerLogParser {
     /// Returns the line's text, unless it is a repeat or older than `from`.
     public Optional<String> parseIfNew(String line, Instant from) {
         var parts = LINE.matcher(line);
-        try {
-            return parts.matches() && isNew(Instant.parse(parts.group(1)), parts.group(2), from)
-                    ? Optional.of(parts.group(2))
-                    : Optional.empty();
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
+        return parts.matches()
+                ? Utc.parse(parts.group(1))
+                        .filter(at -> isNew(at, parts.group(2), from))
+                        .map(_ -> parts.group(2))
+                : Optional.empty();
     }
 
     private boolean isNew(Instant at, String text, Instant from) {

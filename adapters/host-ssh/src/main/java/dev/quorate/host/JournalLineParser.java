@@ -1,8 +1,7 @@
 package dev.quorate.host;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.OutputGapMarker;
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
 
 /// Turns the output of follow.sh into readable lines, and remembers the position in the journal.
 final class JournalLineParser {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String START_TIME_PREFIX = "from ";
     private static final String DROPPED_COUNT_FIELD = "N_DROPPED";
     private static final String SUPPRESSED_NOTE =
@@ -68,11 +66,7 @@ final class JournalLineParser {
     }
 
     private static String readCursor(String entry) {
-        try {
-            return JSON.readTree(entry).path("__CURSOR").asText();
-        } catch (JsonProcessingException _) {
-            return "";
-        }
+        return ForeignJson.parse(entry).path("__CURSOR").asText();
     }
 
     synchronized void accept(String line) {
@@ -89,10 +83,11 @@ final class JournalLineParser {
                     .ifPresent(this::emitLine);
             return;
         }
-        try {
-            acceptEntry(JSON.readTree(line));
-        } catch (JsonProcessingException e) {
+        var entry = ForeignJson.parse(line);
+        if (entry.isMissingNode()) {
             sink.accept(OutputGapMarker.of("an entry of the journal that cannot be read"));
+        } else {
+            acceptEntry(entry);
         }
     }
 

@@ -3,8 +3,8 @@ package dev.quorate.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.pods.StatefulSetName;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,14 +43,6 @@ final class Fields {
     }
 
     static Optional<Instant> findTime(JsonNode field) {
-        return parseTime(text(field));
-    }
-
-    static Optional<Instant> parseTime(String text) {
-        try {
-            return Optional.of(Instant.parse(text));
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
+        return Utc.parse(text(field));
     }
 }

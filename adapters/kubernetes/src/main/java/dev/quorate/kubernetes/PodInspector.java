@@ -18,12 +18,7 @@ import java.util.Optional;
 
 /// All that reading code may do with the rights for repairs: access reviews, dry runs, and the scripts that read. It
 /// hands out neither the writer nor a shell. Thread-safe.
-final class PodInspector {
-    private final RepairAccess access;
-
-    PodInspector(RepairAccess access) {
-        this.access = access;
-    }
+record PodInspector(RepairAccess access) {
 
     String helperImage() {
         return access.helperImage();

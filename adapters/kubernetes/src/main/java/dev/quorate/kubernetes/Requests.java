@@ -3,6 +3,7 @@ package dev.quorate.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.pods.StatefulSetName;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -50,15 +50,15 @@ final class Requests {
     }
 
     Future<JsonNode> start(StatefulSetName set) {
-        return run(new FutureTask<>(() -> api.get(pathOf(set), timeLeft())));
+        return Deadline.start(() -> api.get(pathOf(set), timeLeft()));
     }
 
     Future<JsonNode> start(String resource) {
-        return run(new FutureTask<>(() -> api.get(pathOf(namespace, resource), timeLeft())));
+        return Deadline.start(() -> api.get(pathOf(namespace, resource), timeLeft()));
     }
 
     Future<String> startText(String resource) {
-        return run(new FutureTask<>(() -> api.getText(pathOf(namespace, resource), timeLeft())));
+        return Deadline.start(() -> api.getText(pathOf(namespace, resource), timeLeft()));
     }
 
     /// A request that ends within its deadline.
@@ -68,7 +68,7 @@ final class Requests {
     }
 
     <T> Future<T> startCall(Call<T> call) {
-        return run(new FutureTask<>(() -> call.send(timeLeft())));
+        return Deadline.start(() -> call.send(timeLeft()));
     }
 
     JsonNode readVolume(String name) throws KubernetesException {
@@ -113,10 +113,5 @@ final class Requests {
     Duration timeLeft() {
         var left = end.minus(clock.elapsed());
         return left.isPositive() ? left : Duration.ofMillis(1);
-    }
-
-    private static <T> Future<T> run(FutureTask<T> task) {
-        Thread.ofVirtual().name("kubernetes-read").start(task);
-        return task;
     }
 }

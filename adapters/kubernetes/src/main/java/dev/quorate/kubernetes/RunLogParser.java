@@ -3,6 +3,7 @@ package dev.quorate.kubernetes;
 import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +59,7 @@ record RunLogParser(Redactor redaction) {
     static Optional<Line> parseLine(String line) {
         var parts = line.split(" ", 2);
         var text = parts.length < 2 ? "" : shorten(COLOR.matcher(parts[1]).replaceAll(""));
-        return Fields.parseTime(parts[0]).map(at -> new Line(at, text));
+        return Utc.parse(parts[0]).map(at -> new Line(at, text));
     }
 
     /// Cuts between two words, since nobody would recognize half of a secret.

@@ -1,6 +1,7 @@
 package dev.quorate.snapshot;
 
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.Serial;
@@ -8,7 +9,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -74,8 +74,7 @@ final class S3Caller implements AutoCloseable {
     /// Runs on a virtual thread, because there an interrupt also ends a wait for a socket.
     <T> T call(Function<S3Client, T> request) throws IOException {
         cancellation.throwIfCanceled();
-        var task = new FutureTask<>(() -> request.apply(s3));
-        Thread.ofVirtual().name("s3-call").start(task);
+        var task = Deadline.start(() -> request.apply(s3));
         try {
             while (true) {
                 try {

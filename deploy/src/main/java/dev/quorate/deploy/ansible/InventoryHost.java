@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// One host of an inventory. A variable is resolved when it is asked for, so one that is not needed cannot refuse.
 /// Where Ansible has two names for a setting, the one with `ssh` in it wins.
-public final class InventoryHost {
+public record InventoryHost(String name, HostVariables variables) {
     private static final String ENDPOINT_ADVICE =
             "Write the address itself there, or name a member with --endpoints HOST.";
     private static final String SSH_CONFIG_ADVICE =
@@ -17,18 +17,6 @@ public final class InventoryHost {
     private static final List<String> ETCD_IP_VARIABLES = List.of("access_ip", "ip");
     private static final Pattern SSH_OPTION =
             Pattern.compile("(?is)(proxyjump|proxycommand|user|port|identityfile)[\\s=]+(.+)");
-
-    private final String name;
-    private final HostVariables variables;
-
-    InventoryHost(String name, HostVariables variables) {
-        this.name = name;
-        this.variables = variables;
-    }
-
-    public String name() {
-        return name;
-    }
 
     /// What Ansible hands to `ssh`: an address, or a name of ~/.ssh/config.
     public Address sshName() throws InventoryException {

@@ -31,24 +31,16 @@ import org.slf4j.LoggerFactory;
 
 /// Tests everything in the configuration and reports the results in the file's order. Every check has a deadline,
 /// which this class enforces even if a port does not.
-public final class CheckRunner {
+/// `deadline` applies to each endpoint and host.
+public record CheckRunner(
+        Configuration configuration, List<ConnectedCluster> connectedClusters, Duration deadline, Clock clock) {
     private static final Logger LOG = LoggerFactory.getLogger(CheckRunner.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
     /// Two observations and two rounds of preflight checks, if all of them use up their own deadlines.
     private static final Duration PREFLIGHT_DEADLINE = Duration.ofMinutes(2);
 
-    private final Configuration configuration;
-    private final List<ConnectedCluster> connectedClusters;
-    private final Duration deadline;
-    private final Clock clock;
-
-    /// `deadline` applies to each endpoint and host.
-    public CheckRunner(
-            Configuration configuration, List<ConnectedCluster> connectedClusters, Duration deadline, Clock clock) {
-        this.configuration = configuration;
-        this.connectedClusters = List.copyOf(connectedClusters);
-        this.deadline = deadline;
-        this.clock = clock;
+    public CheckRunner {
+        connectedClusters = List.copyOf(connectedClusters);
     }
 
     /// One check in progress.

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.snapshots.RestorePoint;
 import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.command.MomentWords;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.text.Utc;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -12,7 +13,6 @@ import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.record.IncidentList;
 import dev.quorate.deploy.record.RunList;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.stream.Stream;
 
 /// `quorate record list`.
@@ -57,13 +57,10 @@ public record RecordListCommand(Arguments given, Clock clock, CommandOutput stre
         if (moment.orElse(null) instanceof RestorePoint.AtTime(var time)) {
             return time;
         }
-        try {
-            return DurationParser.parse(text)
-                    .map(ago -> clock.now().minus(ago))
-                    .orElseGet(() -> Instant.parse(text.contains(":") ? text : text + "T00:00:00Z"));
-        } catch (DateTimeParseException _) {
-            throw given.usageError(
-                    "--since must look like 30m, 12h, 7d, 2026-12-01, 'yesterday 14:00' or '15:25 CET'.");
-        }
+        return DurationParser.parse(text)
+                .map(ago -> clock.now().minus(ago))
+                .or(() -> Utc.parse(text.contains(":") ? text : text + "T00:00:00Z"))
+                .orElseThrow(() -> given.usageError(
+                        "--since must look like 30m, 12h, 7d, 2026-12-01, 'yesterday 14:00' or '15:25 CET'."));
     }
 }

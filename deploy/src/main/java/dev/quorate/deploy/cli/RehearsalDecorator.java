@@ -13,16 +13,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Labels all that a rehearsal sends, keeps it in one channel, and notes how each call has ended.
-final class RehearsalDecorator implements ChatDecorator {
+record RehearsalDecorator(Place room, RehearsalCalls calls) implements ChatDecorator {
     private static final String LABEL = "Rehearsal: nothing real is changed.";
-
-    private final Place room;
-    private final RehearsalCalls calls;
-
-    RehearsalDecorator(Place room, RehearsalCalls calls) {
-        this.room = room;
-        this.calls = calls;
-    }
 
     @Override
     public <M> ChatClient<M> decorateClient(ChatClient<M> client, ChatRenderer<M> renderer) {

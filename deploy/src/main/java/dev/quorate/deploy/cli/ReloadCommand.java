@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Option;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -59,8 +59,7 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
 
     private static String requestReload(SocketChannel channel) throws IOException, InterruptedException {
         channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
-        var answer = new FutureTask<>(() -> Channels.newInputStream(channel).readNBytes(MAX_ANSWER_BYTES));
-        Thread.ofVirtual().start(answer);
+        var answer = Deadline.start(() -> Channels.newInputStream(channel).readNBytes(MAX_ANSWER_BYTES));
         var timeout = ReloadSocket.RELOAD_TIMEOUT.plusSeconds(5);
         try {
             return new String(answer.get(timeout.toSeconds(), TimeUnit.SECONDS), StandardCharsets.UTF_8);

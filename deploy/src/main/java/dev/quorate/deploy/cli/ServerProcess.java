@@ -204,13 +204,9 @@ final class ServerProcess {
         LOG.info(
                 "stopping: the current step is finished or paused within {} s",
                 LeadershipLoop.STOP_TIMEOUT.toSeconds());
-        var done = new CountDownLatch(1);
-        Thread.ofPlatform().daemon().name("park").start(() -> {
-            leadership.stop();
-            done.countDown();
-        });
+        var parking = Thread.ofPlatform().daemon().name("park").start(() -> leadership.stop());
         try {
-            if (!done.await(NetworkDeadline.of(STOP_DEADLINE).toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!parking.join(NetworkDeadline.of(STOP_DEADLINE))) {
                 LOG.warn("stopped without waiting any longer; unfinished runs are handled at the next start");
             }
         } catch (InterruptedException e) {

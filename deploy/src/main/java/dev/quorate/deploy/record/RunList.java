@@ -9,10 +9,10 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.text.TextEscaper;
+import dev.quorate.core.text.Utc;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.table.RunHeading;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,21 +56,13 @@ public final class RunList {
     }
 
     private static Optional<Row> toRowIfSince(Instant since, RunHeading one, AuditRecord auditRecord) {
-        var time = parseTime(one);
+        var time = Utc.parse(one.at());
         return time.filter(since::isAfter).isPresent()
                 ? Optional.empty()
                 : Optional.of(time.flatMap(at -> one.end()
                                 .filter(RunList::hasUnambiguousState)
                                 .map(end -> toRow(one, at, end, end.state())))
                         .orElseGet(() -> toRow(auditRecord, one.run())));
-    }
-
-    private static Optional<Instant> parseTime(RunHeading heading) {
-        try {
-            return Optional.of(Instant.parse(heading.at()));
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
     }
 
     /// Lists a damaged run, or one from a newer version, as unreadable, so that it does not hide the others.

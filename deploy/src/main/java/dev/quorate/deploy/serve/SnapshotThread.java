@@ -1,5 +1,6 @@
 package dev.quorate.deploy.serve;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.Clock;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,12 +85,8 @@ final class SnapshotThread implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        try {
-            if (!threads.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("shutting down while a snapshot is still in progress");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!MoreExecutors.shutdownAndAwaitTermination(threads, STOP_TIMEOUT)) {
+            LOG.warn("shutting down while a snapshot is still in progress");
         }
     }
 }

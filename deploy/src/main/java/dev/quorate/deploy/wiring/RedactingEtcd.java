@@ -1,32 +1,22 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.data.DataHash;
-import dev.quorate.core.cluster.data.StoredChange;
-import dev.quorate.core.cluster.data.StoredMembers;
 import dev.quorate.core.cluster.endpoints.EndpointView;
-import dev.quorate.core.cluster.endpoints.Vitals;
-import dev.quorate.core.cluster.keys.Clients;
 import dev.quorate.core.cluster.members.Url;
-import dev.quorate.core.cluster.snapshots.Snapshot;
-import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.KeyValueReader;
+import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.KeyValueWriter;
 import dev.quorate.core.redaction.Redactor;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
-public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPort {
+public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPort, ForwardingEtcdReader {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         return redact(etcd.observe(endpoint, deadline));
@@ -44,11 +34,6 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
         return redact(etcd.poll(endpoint, deadline));
-    }
-
-    @Override
-    public void onDisconnect(Runnable listener) {
-        etcd.onDisconnect(listener);
     }
 
     @Override
@@ -70,31 +55,11 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     }
 
     @Override
-    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
-        return etcd.readKeys(endpoint, deadline, reading);
-    }
-
-    @Override
-    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
-        return etcd.readLastChange(snapshot);
-    }
-
-    @Override
-    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
-        return etcd.readStoredMembers(endpoint, deadline);
-    }
-
-    @Override
     public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
         var result = etcd.probeAdminRights(endpoint, deadline);
         return result instanceof Probe.Result.Unmet(var why)
                 ? new Probe.Result.Unmet(redaction.redactLine(why))
                 : result;
-    }
-
-    @Override
-    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return etcd.readVitals(endpoint, parts, deadline);
     }
 
     @Override
@@ -117,26 +82,6 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
         };
     }
 
-    @Override
-    public Snapshot prepareRestore(Snapshot snapshot, Clients clients) throws IOException {
-        return etcd.prepareRestore(snapshot, clients);
-    }
-
-    @Override
-    public Optional<Boolean> readLoginRequired(Url endpoint, Duration deadline) {
-        return etcd.readLoginRequired(endpoint, deadline);
-    }
-
-    @Override
-    public boolean isIntact(Snapshot snapshot) {
-        return etcd.isIntact(snapshot);
-    }
-
-    @Override
-    public List<Snapshot> listSnapshots() {
-        return etcd.listSnapshots();
-    }
-
     private EndpointView.Reading redact(EndpointView.Reading reading) {
         return switch (reading) {
             case EndpointView.Current current -> current;
@@ -149,11 +94,6 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     @Override
     public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
         return etcd.openChangeWatch(endpoint);
-    }
-
-    @Override
-    public KeyValueReader openKeyReader(Url endpoint, Duration deadline) throws IOException {
-        return etcd.openKeyReader(endpoint, deadline);
     }
 
     @Override

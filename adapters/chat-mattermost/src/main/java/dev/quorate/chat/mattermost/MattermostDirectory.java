@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Checks accounts and channels with the server, without a cache.
-final class MattermostDirectory {
+record MattermostDirectory(MattermostRest rest, Clock clock) {
     private static final String ADVICE =
             "Use a regular member's account in a channel that is not shared with another server, or use the console.";
     private static final String BOT_ADVICE =
@@ -24,14 +24,6 @@ final class MattermostDirectory {
             "app.channel.get.existing.app_error",
             "app.channel.get_member.missing.app_error",
             "api.context.permissions.app_error");
-
-    private final MattermostRest rest;
-    private final Clock clock;
-
-    MattermostDirectory(MattermostRest rest, Clock clock) {
-        this.rest = rest;
-        this.clock = clock;
-    }
 
     /// Returns why this account may not decide in this channel at the moment. May take seconds.
     Optional<Refusal> refusalFor(String user, String channel) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,7 +111,7 @@ final class MattermostRest implements AutoCloseable {
             return new Result.Later<>(
                     Duration.ofSeconds(seconds.matches("[1-9]\\d{0,2}") ? Long.parseLong(seconds) : 1));
         }
-        var body = parseJson(answer.body());
+        var body = ForeignJson.parse(answer.body());
         if (status < 300 && body.isObject()) {
             return new Result.Done<>(body);
         }
@@ -131,15 +132,6 @@ final class MattermostRest implements AutoCloseable {
                         error.contains("root_id") ? Result.Scope.THREAD : Result.Scope.MESSAGE);
             default -> new Result.Unknown<>(error);
         };
-    }
-
-    /// Parses JSON. Returns a node without fields if the text is not JSON.
-    static JsonNode parseJson(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (IOException _) {
-            return JSON.missingNode();
-        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.chat.mattermost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatInputNormalizer;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.chat.MessageHandler;
 import dev.quorate.core.port.chat.People;
@@ -17,7 +18,7 @@ record PostHandler(MessageHandler handler, MessageIndex index) {
             List.of("from_webhook", "from_bot", "from_oauth_app", "from_plugin");
 
     void onPost(JsonNode self, JsonNode data) {
-        var post = MattermostRest.parseJson(data.path("post").asText());
+        var post = ForeignJson.parse(data.path("post").asText());
         var user = post.path("user_id").asText();
         if (user.equals(self.path("id").asText())
                 || !post.path("type").asText().isEmpty()

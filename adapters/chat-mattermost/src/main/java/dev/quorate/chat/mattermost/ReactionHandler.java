@@ -2,6 +2,7 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.chat.IncomingMessage;
 import dev.quorate.core.port.chat.MessageHandler;
 import dev.quorate.core.port.chat.People;
@@ -33,7 +34,7 @@ record ReactionHandler(MattermostRest rest, MessageHandler handler) {
 
     /// Anybody can give a post of their own the property, so only ours count.
     void onReaction(JsonNode self, JsonNode data) {
-        var reaction = MattermostRest.parseJson(data.path("reaction").asText());
+        var reaction = ForeignJson.parse(data.path("reaction").asText());
         var user = reaction.path("user_id").asText();
         var id = reaction.path("post_id").asText();
         if (reaction.path("emoji_name").asText().equals(ACK_EMOJI)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.ChatLookup;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.NetworkDeadline;
 import java.net.URLEncoder;
 import java.net.http.WebSocket;
@@ -79,7 +80,7 @@ final class WebSocketLoop implements Reconnector.Loop {
                 if (frame == null || frame.isEmpty()) {
                     return frame == null ? "fell silent" : "was closed";
                 }
-                onEvent(self, MattermostRest.parseJson(frame.get()));
+                onEvent(self, ForeignJson.parse(frame.get()));
                 failures = 1;
                 socket.request(1);
             }

@@ -1,12 +1,12 @@
 package dev.quorate.etcd.connection;
 
+import com.google.common.base.Throwables;
 import dev.quorate.core.port.SshTunnelPort;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,14 +15,13 @@ import javax.net.ssl.SSLHandshakeException;
 /// A failed gRPC call: its code, etcd's message (empty if none), and the chain of causes, outermost first. Decisions
 /// go by the code, and by the message only where etcd uses one code for two meanings.
 public record CallFailure(Status.Code code, String text, List<Throwable> causes) {
-    private static final int MAX_CAUSES = 20;
 
     public CallFailure {
         causes = List.copyOf(causes);
     }
 
     public static CallFailure of(Throwable thrown) {
-        var causes = listCauses(thrown);
+        var causes = Throwables.getCausalChain(thrown);
         var status = Status.fromThrowable(thrown);
         for (var cause : causes) {
             if (cause instanceof EtcdException etcd) {
@@ -100,13 +99,5 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
 
     public <T extends Throwable> Optional<T> findCause(Class<T> kind) {
         return causes.stream().filter(kind::isInstance).map(kind::cast).findFirst();
-    }
-
-    private static List<Throwable> listCauses(Throwable thrown) {
-        var causes = new ArrayList<Throwable>();
-        for (var cause = thrown; cause != null && causes.size() < MAX_CAUSES; cause = cause.getCause()) {
-            causes.add(cause);
-        }
-        return causes;
     }
 }

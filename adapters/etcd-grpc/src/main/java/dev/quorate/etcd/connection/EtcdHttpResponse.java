@@ -1,20 +1,17 @@
 package dev.quorate.etcd.connection;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.base.Strings;
 import com.google.common.primitives.Longs;
 import dev.quorate.core.cluster.members.ClusterId;
 import dev.quorate.core.cluster.members.MemberId;
+import dev.quorate.core.json.ForeignJson;
 import java.util.Optional;
 import java.util.OptionalLong;
 import okhttp3.Headers;
 
 /// The response to one request of the v2 API.
 public record EtcdHttpResponse(int status, Headers headers, String body) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public boolean isSuccess() {
         return status() / 100 == 2;
@@ -27,11 +24,7 @@ public record EtcdHttpResponse(int status, Headers headers, String body) {
 
     /// Returns the body as JSON, or a missing node if it is not JSON.
     public JsonNode json() {
-        try {
-            return JSON.readTree(body);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
+        return ForeignJson.parse(body);
     }
 
     /// Returns the message in the body of a v2 error.

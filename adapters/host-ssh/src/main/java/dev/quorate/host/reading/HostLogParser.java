@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.logs.LogLine.Source;
 import dev.quorate.core.cluster.logs.WarningLog;
 import dev.quorate.core.redaction.LineRedactor;
 import dev.quorate.core.redaction.Redactor;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -105,12 +105,8 @@ public record HostLogParser(ScriptOutput report, Redactor redaction) {
 
     private static Optional<LogLine> parseContainerLine(String line) {
         var parts = CONTAINER_LINE.matcher(line);
-        try {
-            return parts.matches()
-                    ? Optional.of(LogLine.ofEtcd(Instant.parse(parts.group(1)), parts.group(2)))
-                    : Optional.empty();
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
+        return parts.matches()
+                ? Utc.parse(parts.group(1)).map(at -> LogLine.ofEtcd(at, parts.group(2)))
+                : Optional.empty();
     }
 }

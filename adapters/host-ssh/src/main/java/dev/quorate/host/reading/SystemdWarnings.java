@@ -1,8 +1,7 @@
 package dev.quorate.host.reading;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.json.ForeignJson;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.Optional;
 /// Collects systemd's warnings about a unit's files after a reload, from its journal and from systemd-analyze.
 /// `daemon-reload` itself returns 0 for every broken drop-in.
 public final class SystemdWarnings {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Syslog's "warning"; lower is worse.
     private static final int WARNING_PRIORITY = 4;
@@ -44,14 +42,10 @@ public final class SystemdWarnings {
     }
 
     private static Optional<String> parseJournalEntry(String unit, String json) {
-        try {
-            var entry = JSON.readTree(json);
-            var message = readField(entry, "MESSAGE");
-            var isAboutUnit = readField(entry, "UNIT").equals(unit) || message.contains(unit);
-            return isWarning(entry) && isAboutUnit ? Optional.of(message) : Optional.empty();
-        } catch (JsonProcessingException e) {
-            return Optional.empty();
-        }
+        var entry = ForeignJson.parse(json);
+        var message = readField(entry, "MESSAGE");
+        var isAboutUnit = readField(entry, "UNIT").equals(unit) || message.contains(unit);
+        return isWarning(entry) && isAboutUnit ? Optional.of(message) : Optional.empty();
     }
 
     private static boolean isWarning(JsonNode entry) {

@@ -7,7 +7,6 @@ import dev.quorate.host.script.ScriptOutcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,8 +51,7 @@ final class RemoteExecution {
     }
 
     ScriptOutcome runUntil(Deadline deadline) {
-        var task = new FutureTask<>(() -> openAndRun(deadline));
-        Thread.ofVirtual().name("ssh-visit").start(task);
+        var task = Deadline.start(() -> openAndRun(deadline));
         try {
             return task.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -45,12 +44,11 @@ record SshAgent(Path socket, Deadline deadline) {
 
     /// sshj would wait for the agent forever. An interrupt closes its socket.
     private <T> T sendRequest(Request<T> request) throws IOException {
-        var task = new FutureTask<>(() -> {
+        var task = Deadline.start(() -> {
             try (var agent = new AgentProxy(new UnixSocketAgentConnection(socket.toString()))) {
                 return request.sendTo(agent);
             }
         });
-        Thread.ofVirtual().name("ssh-agent").start(task);
         try {
             return task.get(deadline.orSooner(TIMEOUT).remainingMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -93,11 +92,10 @@ final class StdinWriter extends OutputStream {
             throw new IOException("it broke before");
         }
         broken = true;
-        var task = new FutureTask<>(() -> {
+        var task = Deadline.start(() -> {
             writing.run();
             return true;
         });
-        Thread.ofVirtual().name("ssh-write").start(task);
         try {
             broken = !task.get(NetworkDeadline.of(WRITE_TIMEOUT).toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

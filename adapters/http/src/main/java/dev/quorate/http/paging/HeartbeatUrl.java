@@ -1,8 +1,7 @@
 package dev.quorate.http.paging;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.chat.DeadMansSwitch;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +13,6 @@ import java.util.regex.Pattern;
 
 /// A dead man's switch that takes a GET of its URL as the heartbeat.
 public record HeartbeatUrl(WebClient client, SecretSource url, Duration interval) implements DeadMansSwitch {
-    private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern WEB_PAGE = Pattern.compile("<(!doctype )?html", Pattern.CASE_INSENSITIVE);
 
     /// Empty unless the text is an `http` or `https` URL without a login.
@@ -49,22 +47,14 @@ public record HeartbeatUrl(WebClient client, SecretSource url, Duration interval
         if (body.equals("OK (rate limited)")) {
             return Optional.of("drops heartbeats because they come too often");
         }
-        if (saysNotOk(body)) {
+        // Older releases of Uptime Kuma answer so.
+        if (BooleanNode.FALSE.equals(ForeignJson.parse(body).path("ok"))) {
             return Optional.of("refuses the heartbeat, so its check may be deleted or paused");
         }
         // A proxy's login page, or Uptime Kuma's page for a path that it does not know.
         return WEB_PAGE.matcher(body).lookingAt()
                 ? Optional.of("answers with a web page, not as a heartbeat service")
                 : Optional.empty();
-    }
-
-    /// Older releases of Uptime Kuma answer so.
-    private static boolean saysNotOk(String body) {
-        try {
-            return BooleanNode.FALSE.equals(JSON.readTree(body).path("ok"));
-        } catch (JsonProcessingException _) {
-            return false;
-        }
     }
 
     /// Connects, and returns the server's name. It sends no heartbeat, which would hide a bot that is dead.

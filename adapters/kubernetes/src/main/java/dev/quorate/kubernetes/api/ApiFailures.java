@@ -1,9 +1,6 @@
 package dev.quorate.kubernetes.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.Deadline;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.text.Amounts;
@@ -20,7 +17,6 @@ import java.util.regex.Pattern;
 
 /// Words a request that has failed. `server` names the API server in a sentence.
 record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_MESSAGE_CHARS = 16 << 10;
     private static final Pattern OBJECT_PATH = Pattern.compile("/namespaces/([^/?]+)/([^/?]+)(?:/([^/?]+))?(/[^?]+)?");
 
@@ -46,7 +42,7 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
     private static final String CHECK_NODE = "Check the node with `kubectl get nodes`.";
 
     KubernetesException ofAnswer(int code, String body, ApiCall call) {
-        var status = parseStatus(body);
+        var status = ForeignJson.parse(body);
         var text = status.path("message").asText(body);
         var message = text.substring(0, Math.min(text.length(), MAX_MESSAGE_CHARS));
         // A kubelet's whole answer to a WebSocket protocol that it does not know.
@@ -61,6 +57,7 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
                     "an admission policy does not let me " + describeCall(call) + redaction.quoteInParens(inOneLine),
                     "Ask the administrators of Kubernetes for an exception from that policy.");
         }
+        // A 404 of a gateway names no object, and must not pass for a pod that is gone.
         var failure =
                 classify(code, message, code == 404 && status.path("details").has("name"), call);
         return code >= 500 || code == 408 ? call.leaveInDoubt(failure) : failure;
@@ -121,15 +118,6 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
                                 ? "answers with a redirect, which I do not follow"
                                 : "answers with HTTP " + code + quote);
         };
-    }
-
-    /// A 404 of a gateway has no such object, and must not pass for a pod that is gone.
-    static JsonNode parseStatus(String body) {
-        try {
-            return JSON.readTree(body);
-        } catch (JsonProcessingException _) {
-            return MissingNode.getInstance();
-        }
     }
 
     private static String describeCall(ApiCall call) {

@@ -1,6 +1,7 @@
 package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.Deadline;
 import dev.quorate.core.text.Amounts;
@@ -47,7 +48,7 @@ record ExecShell(KubernetesClient client, ApiFailures failures, String namespace
         try {
             stdout.readFrom(stream);
             stream.transferTo(OutputStream.nullOutputStream());
-            return interpret(ApiFailures.parseStatus(stream.status()), stream);
+            return interpret(ForeignJson.parse(stream.status()), stream);
         } catch (IOException _) {
             return until.isOver()
                     ? new Lost("the command did not end within " + Amounts.duration(until.total()), true)

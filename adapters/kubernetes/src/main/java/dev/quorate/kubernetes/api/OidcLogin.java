@@ -3,6 +3,7 @@ package dev.quorate.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Deadline;
@@ -85,7 +86,7 @@ record OidcLogin(Kubeconfig config, Map<String, String> environment, Clock clock
         }
         try {
             var claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
-            var expiry = ApiFailures.parseStatus(claims).path("exp");
+            var expiry = ForeignJson.parse(claims).path("exp");
             return expiry.isMissingNode()
                     ? Optional.empty()
                     : Optional.of(new Grant(new ClientIdentity(token, "", ""), Instant.ofEpochSecond(expiry.asLong())));
@@ -196,7 +197,7 @@ record OidcLogin(Kubeconfig config, Map<String, String> environment, Clock clock
     }
 
     private JsonNode requireSuccess(ApiServerRoute.Answer answer) throws KubernetesException {
-        var json = ApiFailures.parseStatus(answer.body());
+        var json = ForeignJson.parse(answer.body());
         if (answer.code() != 200) {
             var why = redaction.quoteInParens(json.path("error").asText(""));
             throw fail("has expired, and its provider answers with HTTP " + answer.code() + why, ADVICE);

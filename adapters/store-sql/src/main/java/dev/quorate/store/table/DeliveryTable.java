@@ -50,21 +50,12 @@ public final class DeliveryTable {
                 .createUpdate("""
                     insert into delivery (chat, id, number, kept_millis, stage, account_chat, account_id, room,
                         thread, manner, said, mac)
-                    values (:chat, :id, :number, :at, 'kept', :accountChat, :accountId, :room, :thread, :manner, :said,
-                        :mac)
+                    values (:chat, :id, :number, :kept, 'kept', :accountChat, :accountId, :room, :thread, :manner,
+                        :said, :signature)
                     on conflict (chat, id) do nothing\
                     """)
-                .bind("chat", row.chat())
-                .bind("id", row.id())
-                .bind("number", row.number())
-                .bind("at", row.kept())
-                .bind("accountChat", row.accountChat())
-                .bind("accountId", row.accountId())
-                .bind("room", row.room())
-                .bind("thread", row.thread())
-                .bind("manner", row.manner())
-                .bind("said", row.said())
-                .bind("mac", row.sign(signatures))
+                .bindMethods(row)
+                .bind("signature", row.sign(signatures))
                 .execute();
     }
 

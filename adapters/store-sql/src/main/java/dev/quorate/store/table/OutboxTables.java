@@ -5,13 +5,13 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.text.Utc;
 import dev.quorate.store.json.StrictJson;
 import dev.quorate.store.upgrade.EntryUpgrades;
 import dev.quorate.store.upgrade.EntryUpgrades.EntryUpgrade;
 import dev.quorate.store.upgrade.JsonUpgrades;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,23 +68,14 @@ public final class OutboxTables {
             return;
         }
         var number = reserveNumbers(transaction, at, outgoing.size());
-        var rows = transaction.prepareBatch("""
-            insert into letter (chat, number, at, room, thread, body, mac)
-            values (:chat, :number, :at, :room, :thread, :body, :mac)\
-            """);
+        var rows = transaction.prepareBatch(
+                "insert into letter (chat, number, at, room, thread, body, mac) values (?, ?, ?, ?, ?, ?, ?)");
         for (var one : outgoing) {
             number++;
             var place = one.place();
             var body = json.write(describeEntry(number), one.notice());
             var row = new Row(place.chat(), number, at.toString(), place.room(), place.thread(), body);
-            rows.bind("chat", row.chat())
-                    .bind("number", row.number())
-                    .bind("at", row.at())
-                    .bind("room", row.room())
-                    .bind("thread", row.thread())
-                    .bind("body", row.body())
-                    .bind("mac", row.sign(signatures))
-                    .add();
+            rows.add(row.chat(), row.number(), row.at(), row.room(), row.thread(), row.body(), row.sign(signatures));
         }
         rows.execute();
     }
@@ -166,9 +157,8 @@ public final class OutboxTables {
     public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
         database.useTransaction(transaction -> {
             if (!numbers.isEmpty()) {
-                var rows = transaction.prepareBatch("delete from letter where chat = :chat and number = :number");
-                numbers.forEach(
-                        number -> rows.bind("chat", chat).bind("number", number).add());
+                var rows = transaction.prepareBatch("delete from letter where chat = ? and number = ?");
+                numbers.forEach(number -> rows.add(chat, number));
                 rows.execute();
             }
             metadata.forEach((name, word) -> saveMetadata(transaction, chat, name, word));
@@ -213,13 +203,9 @@ public final class OutboxTables {
     /// Signs all existing entries and metadata as they are. Summaries are made again instead, from verified events.
     void signAll() {
         database.useTransaction(transaction -> {
-            var entries =
-                    transaction.prepareBatch("update letter set mac = :mac where chat = :chat and number = :number");
+            var entries = transaction.prepareBatch("update letter set mac = ? where chat = ? and number = ?");
             var rows = transaction.createQuery("select * from letter").map((row, _) -> Row.of(row));
-            rows.forEach(row -> entries.bind("mac", row.sign(signatures))
-                    .bind("chat", row.chat())
-                    .bind("number", row.number())
-                    .add());
+            rows.forEach(row -> entries.add(row.sign(signatures), row.chat(), row.number()));
             if (entries.size() > 0) {
                 entries.execute();
             }
@@ -256,11 +242,8 @@ public final class OutboxTables {
     }
 
     private static Instant parseTime(long number, String at) {
-        try {
-            return Instant.parse(at);
-        } catch (DateTimeException e) {
-            throw new StoreException(
-                    describeEntry(number) + " cannot be trusted: the field at does not hold a time", e);
-        }
+        return Utc.parse(at)
+                .orElseThrow(() -> new StoreException(
+                        describeEntry(number) + " cannot be trusted: the field at does not hold a time"));
     }
 }

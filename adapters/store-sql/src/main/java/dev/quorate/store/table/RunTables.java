@@ -94,17 +94,11 @@ public final class RunTables {
     }
 
     public static void insertRun(Handle transaction, RunId run, String cluster, Place place, String digest) {
-        transaction
-                .createUpdate("""
-                    insert into run (id, number, cluster, place_room, place_thread, digest)
-                    select :id, coalesce(max(number), 0) + 1, :cluster, :room, :thread, :digest from run\
-                    """)
-                .bind("id", run.value())
-                .bind("cluster", cluster)
-                .bind("room", place.room())
-                .bind("thread", place.thread())
-                .bind("digest", digest)
-                .execute();
+        var insert = """
+            insert into run (id, number, cluster, place_room, place_thread, digest)
+            select ?, coalesce(max(number), 0) + 1, ?, ?, ?, ? from run\
+            """;
+        transaction.execute(insert, run.value(), cluster, place.room(), place.thread(), digest);
     }
 
     public AuditCheckpoint insertSealed(

@@ -1,7 +1,7 @@
 package dev.quorate.store.table;
 
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
@@ -25,18 +25,10 @@ public enum StoreLabel {
         return handle.select("select word" + FROM_CLAUSE, name())
                 .mapTo(String.class)
                 .findOne()
-                .map(StoreLabel::parseTime);
+                .map(word -> Utc.parse(word).orElse(Instant.EPOCH));
     }
 
     public void remove(Handle handle) {
         handle.execute("delete" + FROM_CLAUSE, name());
-    }
-
-    private static Instant parseTime(String word) {
-        try {
-            return Instant.parse(word);
-        } catch (DateTimeParseException _) {
-            return Instant.EPOCH;
-        }
     }
 }

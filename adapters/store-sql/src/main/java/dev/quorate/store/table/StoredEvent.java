@@ -5,8 +5,8 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.text.Utc;
 import dev.quorate.store.json.EventCodec;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.function.Function;
 
@@ -36,11 +36,7 @@ public record StoredEvent(RunId run, long sequence, String at, String kind, Stri
     }
 
     public Instant parseTime() {
-        try {
-            return Instant.parse(at);
-        } catch (DateTimeException _) {
-            throw corruptException("the field at does not hold a time");
-        }
+        return Utc.parse(at).orElseThrow(() -> corruptException("the field at does not hold a time"));
     }
 
     private StoreException corruptException(String why) {

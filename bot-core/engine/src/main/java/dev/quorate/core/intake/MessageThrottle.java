@@ -10,8 +10,8 @@ import dev.quorate.core.text.Amounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /// Keeps one person, or a program with a person's account, from making all others wait. Messages over the limit are
 /// not stored or answered and have no effect. It is checked before any write, because all users share the store.
@@ -24,14 +24,7 @@ public final class MessageThrottle {
     private final RateLimit rateLimit;
     private final People people;
     private final Clock clock;
-    private final Map<String, Used> used = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Used> eldest) {
-            return size() > MAX_TRACKED_ACCOUNTS;
-        }
-    };
+    private final SequencedMap<String, Used> used = new LinkedHashMap<>();
 
     /// `told`: when the user was last warned about the limit
     private record Used(RateLimiter limiter, Optional<Instant> told) {}
@@ -60,6 +53,10 @@ public final class MessageThrottle {
         var now = clock.monotonic().now();
         var before = used.computeIfAbsent(
                 who, _ -> new Used(new RateLimiter(rateLimit.each(), rateLimit.atOnce()), Optional.empty()));
+        used.putLast(who, before);
+        if (used.size() > MAX_TRACKED_ACCOUNTS) {
+            used.pollFirstEntry();
+        }
         if (before.limiter().tryTakeToken(now)) {
             return new Admitted();
         }

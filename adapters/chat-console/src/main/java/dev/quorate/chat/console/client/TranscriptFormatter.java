@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.logs.LogLine;
 import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.text.TextEscaper;
 import dev.quorate.core.text.Utc;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,10 +127,6 @@ final class TranscriptFormatter {
     }
 
     private static String formatTime(ChatLine line) {
-        try {
-            return Utc.clock(Instant.parse(line.text("at"))) + " ";
-        } catch (DateTimeException e) {
-            return MARGIN;
-        }
+        return Utc.parse(line.text("at")).map(at -> Utc.clock(at) + " ").orElse(MARGIN);
     }
 }

@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.AccountRefusals;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
-import java.time.DateTimeException;
+import dev.quorate.core.text.Utc;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.Set;
 
@@ -135,10 +134,6 @@ final class DiscordEligibility {
         if (until.isMissingNode() || until.isNull()) {
             return false;
         }
-        try {
-            return OffsetDateTime.parse(until.asText()).toInstant().isAfter(now);
-        } catch (DateTimeException _) {
-            return true;
-        }
+        return Utc.parse(until.asText()).map(end -> end.isAfter(now)).orElse(true);
     }
 }

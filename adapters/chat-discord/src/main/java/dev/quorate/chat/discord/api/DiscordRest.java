@@ -1,9 +1,7 @@
 package dev.quorate.chat.discord.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.json.ForeignJson;
 import dev.quorate.core.network.HttpClients;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
@@ -19,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /// Discord's REST API, one try for each call.
 public final class DiscordRest implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiscordRest.class);
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String USER_AGENT = "DiscordBot (https://quorate.invalid, "
             + Objects.requireNonNullElse(DiscordRest.class.getPackage().getImplementationVersion(), "0") + ")";
     private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(5);
@@ -119,7 +116,7 @@ public final class DiscordRest implements AutoCloseable {
         if (status >= 500) {
             return new RestReply.Unknown(call.name() + ": HTTP " + status);
         }
-        var body = parseJson(text);
+        var body = ForeignJson.parse(text);
         if (answer.isSuccessful()) {
             return text.isEmpty() || body.isContainerNode()
                     ? new RestReply.Done(body)
@@ -150,13 +147,5 @@ public final class DiscordRest implements AutoCloseable {
         }
         return new RestReply.Refused(
                 status, body.path("code").asInt(), body.path("message").asText());
-    }
-
-    private static JsonNode parseJson(String text) {
-        try {
-            return text.isEmpty() ? MissingNode.getInstance() : JSON.readTree(text);
-        } catch (JsonProcessingException _) {
-            return MissingNode.getInstance();
-        }
     }
 }

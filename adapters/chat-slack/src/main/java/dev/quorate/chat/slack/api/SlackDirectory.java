@@ -10,6 +10,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.chat.People;
 import dev.quorate.core.run.Place;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -106,9 +106,8 @@ public final class SlackDirectory {
         if (channel.isEmpty() || SlackLocation.isDirect(channel)) {
             return false;
         }
-        var lookup = new FutureTask<>(
+        var lookup = Deadline.start(
                 () -> !cachedRoom(channel).map(Conversation::isMember).orElse(false));
-        Thread.startVirtualThread(lookup);
         try {
             return lookup.get(NetworkDeadline.of(COMMAND_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException _) {
