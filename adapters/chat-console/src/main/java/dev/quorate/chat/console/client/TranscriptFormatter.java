@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Formats a room's lines for people: the time, then the text, which begins with the state. A host's output is
 /// prefixed with `|`. A card is shown only once, because a terminal cannot edit what has scrolled away.
@@ -22,6 +23,8 @@ final class TranscriptFormatter {
 
     /// A row of a card: its label, then its text in a column.
     private static final Pattern CARD_ROW = Pattern.compile("([^\\s\\d]\\S*(?: \\S+){0,5} {2,})(.*)");
+
+    private static final Pattern HERE_DOCUMENT = Pattern.compile("<<'(\\w+)'\n");
 
     private final LineColors colors;
     private final boolean showsJournal;
@@ -121,8 +124,11 @@ final class TranscriptFormatter {
 
     private List<String> withTimestamp(ChatLine line, String text) {
         var lines = new ArrayList<>(TextEscaper.escapeLines(text));
-        lines.replaceAll(MARGIN::concat);
-        lines.set(0, formatTime(line) + lines.getFirst().substring(MARGIN.length()));
+        var first = formatTime(line) + lines.getFirst();
+        // A pasted here-document ends only at a line that is not indented.
+        var ends = HERE_DOCUMENT.matcher(text).results().map(one -> one.group(1)).collect(Collectors.toSet());
+        lines.replaceAll(one -> ends.contains(one) ? one : MARGIN + one);
+        lines.set(0, first);
         return colors.colorize(line, lines);
     }
 

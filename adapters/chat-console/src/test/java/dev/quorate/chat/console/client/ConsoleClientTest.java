@@ -363,6 +363,16 @@ final class ConsoleClientTest {
                 .containsExactly("\u001b[2m             | h\\u{1b}[2J : a\\u{d}b\\u{202e}\u001b[0m");
     }
 
+    @Test
+    void a_here_document_in_a_refusal_ends_when_it_is_pasted_from_the_terminal() {
+        var line = ConsoleProtocol.newObject()
+                .put("kind", "refusal")
+                .put("text", "Paste:\n  bash <<'END_1'\n  true\nEND_1\nOTHER");
+
+        assertThat(new TranscriptFormatter(new LineColors(false), false).format(new ChatLine(line)))
+                .endsWith("               true", "END_1", "             OTHER");
+    }
+
     private Path socket() {
         return directory.resolve("chat.sock");
     }
