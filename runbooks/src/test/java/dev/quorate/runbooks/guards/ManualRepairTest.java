@@ -32,6 +32,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a person gets if the bot cannot work on the hosts. `BlankScriptTest` runs these scripts on folders, and
 /// `ByHandLabTest` on real hosts.
@@ -170,6 +172,19 @@ final class ManualRepairTest {
 
         assertThat(text.substring(text.indexOf("\n  begin\n"), text.indexOf("force-new-cluster=true")))
                 .doesNotContain("endpoint health");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.4.23, host_defragment", "3.5.21, bootstrap-defrag-threshold", "3.6.5, bootstrap-defrag-threshold"})
+    void a_member_that_may_replay_the_whole_log_joins_without_a_quota_and_is_defragmented(String version, String how) {
+        var scene = Scene.of(3).silent(2).revision(5000);
+        for (var number : List.of(1, 3)) {
+            scene.version(number, version).status(number, was -> was.withAppliedIndex(5000));
+        }
+        var text = said(new ReplaceMember(), REPLACE, scene);
+        assertThat(text.substring(text.indexOf("member add")))
+                .contains("quota-backend-bytes=-1")
+                .containsSubsequence(how, "change 10.0.1.2 restore", "run promote");
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.cluster.hosts.UnitCommands;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
+import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
 /// of installation, and asks the person where it has none.
 public final class BlankHostShell implements MemberShell {
     private static final Map<String, String> UNITS = Map.of("unit", "$SERVICE", "kubeadm", Container.KUBELET);
+    private static final String NO_QUOTA = "quota-backend-bytes=-1";
 
     private final Plan plan;
     private final SupposedHosts hosts;
@@ -55,6 +57,9 @@ public final class BlankHostShell implements MemberShell {
 
     /// Members that are stopped at this point of the script, and still have their data.
     private final Set<Address> idle = new LinkedHashSet<>();
+
+    /// Members of etcd 3.4 that have no quota at this point. A run's drop-in defragments them at each start.
+    private final Set<Address> oversized = new LinkedHashSet<>();
 
     private Optional<Address> client = Optional.empty();
 
@@ -133,11 +138,16 @@ public final class BlankHostShell implements MemberShell {
                 script.step.add("warning="
                         + ShellWords.quote("etcd on " + at + " may have temporary settings now."
                                 + " After force-new-cluster, each start with them removes all other members."));
-                script.run(command(change(at, "override"), listOverrides(step, at)));
+                var flags = listOverrides(step, at);
+                script.run(command(change(at, "override"), flags));
+                if (List.of(flags).contains(NO_QUOTA) && !hasBootstrapDefrag()) {
+                    oversized.add(at);
+                }
             }
             case Action.RemoveDropIn _ -> {
                 script.run(change(at, "restore"));
                 script.step.add("warning=''");
+                oversized.remove(at);
             }
             case Action.SetAside(_, var data, var suffix) -> {
                 changeFiles(at, suffix, Commands.rename(data, "", "", "." + suffix), script);
@@ -157,6 +167,10 @@ public final class BlankHostShell implements MemberShell {
             }
         }
         return Outcome.ADDED;
+    }
+
+    private boolean hasBootstrapDefrag() {
+        return Version.parse(plan.versions()).stream().allMatch(version -> version.isAtLeast(3, 5, 0));
     }
 
     /// The blanks are tried at each paste, because the person may have changed them.
@@ -190,6 +204,9 @@ public final class BlankHostShell implements MemberShell {
         compareUnread(script);
         idle.remove(member);
         requireUntouched(script);
+        if (oversized.contains(member)) {
+            script.run(command("on", member.value(), "host_defragment"));
+        }
         define(
                 "start",
                 unit -> Stream.concat(

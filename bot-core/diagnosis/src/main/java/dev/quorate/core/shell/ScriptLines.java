@@ -1,10 +1,7 @@
 package dev.quorate.core.shell;
 
-import com.google.common.io.Resources;
+import dev.quorate.core.file.ResourceText;
 import dev.quorate.core.settings.ShellWords;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,12 +32,7 @@ public final class ScriptLines {
     }
 
     static String read(String file) {
-        try {
-            return Resources.toString(Resources.getResource(ScriptLines.class, file), StandardCharsets.UTF_8)
-                    .replaceFirst("# shellcheck .*\n", "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read(ScriptLines.class, file).replaceFirst("# shellcheck .*\n", "");
     }
 
     /// Adds a command that must succeed before anything changes.

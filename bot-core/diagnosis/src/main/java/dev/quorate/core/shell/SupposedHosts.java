@@ -144,7 +144,7 @@ public record SupposedHosts(Ask ask, ClusterState seen) {
                 read.isPresent() ? real.orElseThrow().freeBytes() : Long.MAX_VALUE,
                 0,
                 version,
-                List.of("etcdutl", "etcdctl"),
+                List.of("etcdutl", "/usr/bin/etcdctl"),
                 Symptoms.NONE,
                 Map.of("etcdutl", version.orElse(RECENT)),
                 DependentUnits.NONE);

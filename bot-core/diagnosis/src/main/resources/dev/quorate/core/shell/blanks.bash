@@ -75,6 +75,10 @@ host_revision() {
   [ -e "$DATA/member" ] || { echo 0; return; }
   host_etcdutl snapshot status "$DATA/member/snap/db" -w fields | awk '/^"Revision"/ { print $3 }'
 }
+host_defragment() {
+  [ -e "$DATA/member/snap/db" ] || return 0
+  host_is_stopped; host_tool etcdctl defrag --data-dir "$DATA" <<<ETCDCTL_API=3; chown --reference="$DATA/member/snap" "$DATA/member/snap/db"
+}
 host_variable() { printf 'ETCD_%s=%s\n' "$(tr a-z- A-Z_ <<<"${1%%=*}")" "${1#*=}"; }
 # Runs etcdctl or etcdutl, from etcd's image if there is one. The standard input has its variables.
 host_tool() {

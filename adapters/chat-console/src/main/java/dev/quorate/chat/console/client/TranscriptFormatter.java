@@ -126,7 +126,8 @@ final class TranscriptFormatter {
         var lines = new ArrayList<>(TextEscaper.escapeLines(text));
         var first = formatTime(line) + lines.getFirst();
         // A pasted here-document ends only at a line that is not indented.
-        var ends = HERE_DOCUMENT.matcher(text).results().map(one -> one.group(1)).collect(Collectors.toSet());
+        var ends =
+                HERE_DOCUMENT.matcher(text).results().map(one -> one.group(1)).collect(Collectors.toSet());
         lines.replaceAll(one -> ends.contains(one) ? one : MARGIN + one);
         lines.set(0, first);
         return colors.colorize(line, lines);
