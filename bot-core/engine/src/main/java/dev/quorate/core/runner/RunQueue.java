@@ -195,7 +195,8 @@ public final class RunQueue {
                 || !earlyPolls.get().lostHosts().equals(lostHosts)
                 || !earlyPolls.get().poller().areAllDead()) {
             stopEarlyPolls();
-            return new AbsentHostPoller(lostHosts.isEmpty() ? cluster : removedHosts.directReader(), clock);
+            return new AbsentHostPoller(
+                    lostHosts.isEmpty() ? cluster : removedHosts.directReader(), clock, AbsentHostPoller.POLL_INTERVAL);
         }
         var poller = earlyPolls.get().poller();
         earlyPolls = Optional.empty();

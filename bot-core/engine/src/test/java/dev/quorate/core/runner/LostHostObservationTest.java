@@ -53,7 +53,8 @@ final class LostHostObservationTest {
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, time);
     private final BlockingPorts ports = new BlockingPorts();
     private final ReadOnlyCluster clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of()), ports, ports);
-    private AbsentHostPoller poller = new AbsentHostPoller(clusterPorts, new PretendedRealTime(time));
+    private AbsentHostPoller poller =
+            new AbsentHostPoller(clusterPorts, new PretendedRealTime(time), AbsentHostPoller.POLL_INTERVAL);
 
     private final RemovedHostPoller removedHosts = new RemovedHostPoller(clusterPorts, new PretendedRealTime(time));
 
@@ -222,7 +223,8 @@ final class LostHostObservationTest {
 
     @Test
     void the_first_observation_after_a_recovery_does_not_wait_for_its_lost_host() throws Exception {
-        poller = new AbsentHostPoller(removedHosts.directReader(), new PretendedRealTime(time));
+        poller = new AbsentHostPoller(
+                removedHosts.directReader(), new PretendedRealTime(time), AbsentHostPoller.POLL_INTERVAL);
         try (var runObserver = afterFirstLook(Risk.DISASTER)) {
             cluster.revive(2);
             removeLostMember();

@@ -175,7 +175,7 @@ final class RunObserverTest {
         var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), cluster, visitors);
         return new RunObserver(
                 plan,
-                new AbsentHostPoller(clusterPorts, watch),
+                new AbsentHostPoller(clusterPorts, watch, AbsentHostPoller.POLL_INTERVAL),
                 (_, _) -> new CallOutcome.Done(List.of()),
                 UnaryOperator.identity(),
                 watch);

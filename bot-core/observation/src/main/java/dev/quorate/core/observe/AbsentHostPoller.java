@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /// Polls absent hosts and their endpoints in the background, so that an observation through this reader gets their
 /// latest timeout at once. Only silence is reused: whatever has answered a poll is asked directly again.
 public final class AbsentHostPoller implements ClusterReader {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    /// For a run, which depends on fresh results.
+    public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private static final Duration WAIT_PAUSE = Duration.ofMillis(20);
 
@@ -41,11 +42,7 @@ public final class AbsentHostPoller implements ClusterReader {
     private final Map<Address, Poll<Address, HostView>> hostPolls = new ConcurrentHashMap<>();
     private volatile Optional<Duration> endsAt = Optional.empty();
 
-    public AbsentHostPoller(ClusterReader cluster, Clock clock) {
-        this(cluster, clock, POLL_INTERVAL);
-    }
-
-    AbsentHostPoller(ClusterReader cluster, Clock clock, Duration interval) {
+    public AbsentHostPoller(ClusterReader cluster, Clock clock, Duration interval) {
         this.cluster = cluster;
         this.clock = clock;
         this.interval = interval;

@@ -13,17 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tracks the threads and cards of one channel. The data is stored in the outbox, so it survives a restart.
-public final class ChannelMetadata {
-    private final Outbox outbox;
-    private final ChatDialect dialect;
-    private final String channel;
-
-    ChannelMetadata(Outbox outbox, ChatDialect dialect, String channel) {
-        this.outbox = outbox;
-        this.dialect = dialect;
-        this.channel = channel;
-    }
-
+public record ChannelMetadata(Outbox outbox, ChatDialect dialect, String channel) {
     public static String cardKey(RunId run) {
         return "card/" + run;
     }
