@@ -46,6 +46,8 @@ final class BlankScriptTest {
         sed "s#cd /root#cd#" | bash -s
         """;
 
+    private static final String DOUBT = "On 10.0.1.2, etcd's settings do not show";
+
     @TempDir
     Path home;
 
@@ -150,6 +152,7 @@ final class BlankScriptTest {
         3 | is healthy: successfully committed proposal                                  | serves again
         1 | is unhealthy: Active Alarm(s): NOSPACE                                       | serves again
         1 | is unhealthy: failed to commit proposal: etcdserver: authentication failed   | serves again
+        1 | is unhealthy: failed to commit proposal: etcdserver: user name is empty      | serves again
         1 | error reading server preface: remote error: tls: certificate required        | certificates do not fit
         1 | latest balancer error: all SubConns are in TransientFailure                  | certificates are wrong
         1 | latest balancer error: write: broken pipe                                    | certificates are wrong
@@ -164,19 +167,52 @@ final class BlankScriptTest {
     }
 
     @Test
-    void a_directory_without_data_counts_as_the_members_only_if_its_unit_or_the_person_says_so() throws Exception {
-        wipe(2);
-        install("systemctl", "#!/bin/bash\ncase $* in *LoadState*) echo loaded ;; cat*) cat ~/unit ;; esac\n");
-        var unit = "Environment=ETCD_DATA_DIR=" + home.resolve("2") + "\n";
-        var script = replacement().replace("step 1 ", "exit; step 1 ");
-
-        Files.writeString(home.resolve("unit"), unit + "Environment=ETCD_DATA_DIR=/srv/etcd\n");
-        assertThat(paste(script, "unit SERVICE=etcd", "no")).contains("On 10.0.1.2, DATA has no data");
+    void a_directory_counts_as_the_members_only_if_its_unit_or_the_person_says_so() throws Exception {
+        install("systemctl", "#!/bin/bash\ncase $* in *LoadState*) echo loaded ;; cat*) cat ~/$2 ;; esac\n");
+        var kind = "unit SERVICE_1=one SERVICE_2=two";
+        var setting = "Environment=ETCD_DATA_DIR=" + home;
+        Files.writeString(home.resolve("one.service"), "ExecStart=/usr/bin/etcd --config-file /etc/etcd.yaml");
+        Files.writeString(home.resolve("two.service"), setting + "/2\n" + setting + "/3\n");
+        assertThat(pasteUpToFirstStep(kind)).contains(DOUBT);
         assertThat(home.resolve("calls")).doesNotExist();
 
-        Files.writeString(home.resolve("unit"), unit);
-        assertThat(paste(script, "unit SERVICE=etcd")).doesNotContain("DATA has no data");
+        wipe(2);
+        Files.writeString(home.resolve("two.service"), "");
+        assertThat(pasteUpToFirstStep(kind)).contains(DOUBT);
+
+        Files.writeString(home.resolve("two.service"), setting + "/2/");
+        assertThat(pasteUpToFirstStep(kind)).doesNotContain(DOUBT);
         assertThat(home.resolve("calls")).content().contains("endpoint health");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/other/2, true", "/data/3, true", "/data/2, false"})
+    void a_containers_data_is_found_through_its_mounts(String inside, boolean asks) throws Exception {
+        wipe(2);
+        install("docker", """
+            #!/bin/bash
+            case $* in
+              *AutoRemove*) echo false ;;
+              *Destination*) printf '%s\\n' "/data $HOME" '/other /srv' ;;
+              *Mounts*) echo ~ ;;
+              *Args*two) echo "PATH=/bin --data-dir $(cat ~/inside)" ;;
+              *-once) exit 1 ;;
+            esac
+            """);
+        Files.writeString(home.resolve("inside"), inside);
+
+        var shown = pasteUpToFirstStep("docker SERVICE_1=one SERVICE_2=two");
+
+        assertThat(shown).contains(asks ? DOUBT : "in vain");
+    }
+
+    @Test
+    void a_second_paste_continues_only_with_the_same_directories() throws Exception {
+        store(2, "900");
+        assertThat(paste(recovery(), "other", "no")).contains("STOPPED in step 1.");
+
+        assertThat(paste(recovery().replace("  bash /dev/fd/3", "  DATA_2=~/3 bash /dev/fd/3"), "other", "yes"))
+                .contains("began with DATA=" + home.resolve("2"), "STOPPED before step 1.");
     }
 
     @Test
@@ -210,6 +246,10 @@ final class BlankScriptTest {
 
         assertThat(paste(replacement(), "docker SERVICE=etcd"))
                 .contains("left temporary settings", "docker rm -f etcd-once", "STOPPED before step 1.");
+    }
+
+    private String pasteUpToFirstStep(String kind) throws IOException, InterruptedException {
+        return paste(replacement().replace("step 1 ", "exit; step 1 ").replace("limit=30", "limit=0"), kind, "no");
     }
 
     private static String recovery() {

@@ -180,7 +180,8 @@ public final class BlankHostShell implements MemberShell {
             script.requireFirst(command("on", member.value(), "host_has_usual_settings"));
             var isNew = hosts.knowsMembers() && hosts.findMember(member).isEmpty();
             var test = supposed.wal(member).isPresent() ? "host_has_log" : isNew ? "host_is_new" : "host_hides_no_data";
-            script.requireFirst(command("know_data", member.value(), test));
+            script.requireFirst(command("on", member.value(), test));
+            script.requireFirst(command("know_data", member.value()));
         }
     }
 

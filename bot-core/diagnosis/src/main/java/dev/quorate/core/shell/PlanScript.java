@@ -145,7 +145,7 @@ public final class PlanScript {
             var touched =
                     plan.actions(Action.OnHost.class).map(Action.OnHost::host).toList();
             var flags = seats.stream()
-                    .filter(seat -> touched.contains(seat.address()))
+                    .filter(seat -> plan.survivor().isEmpty() || touched.contains(seat.address()))
                     .sorted(Comparator.comparing(seat -> !plan.survivor().equals(Optional.of(seat.address()))))
                     .map(seat -> "--endpoints=" + endpointOf(seat))
                     .toArray(String[]::new);

@@ -1,14 +1,20 @@
 # shellcheck shell=bash disable=SC2154,SC2034,SC2016  # a part of the script that PlanScript.java assembles
 # Runs a function whose name begins with host_ as root on a member's host, with the blanks of that member.
 on() {
-  local number host name own; locate "$1"
+  local number host name; locate "$1"
   {
-    for name in RUNS_AS SERVICE DATA CACERT CERT KEY; do own=${name}_$number; printf '%s=%q\n' "$name" "${!own:-${!name:-}}"; done
+    for name in RUNS_AS SERVICE DATA CACERT CERT KEY; do printf '%s=%q\n' "$name" "$(blank "$name")"; done
     for name in fail $(compgen -A function | grep -E '^(host|unit|kubeadm|docker)_'); do declare -f "$name"; done
     printf 'set -euo pipefail; host_begin;'; printf ' %q' "${@:2}"; echo '; exit'; cat
   } | ssh "$host" bash -s
 }
+blank() { local own=$1_$number; echo "${!own:-${!1:-}}"; }
+# The steps that are done have compared and moved one directory, so the others must get the same.
 reach() {
+  local number host; locate "$1"
+  ((finished > 0)) || blank DATA >"$progress.data.$1"
+  [ "$(blank DATA)" = "$(cat "$progress.data.$1")" ] ||
+    fail "The script began with DATA=$(cat "$progress.data.$1") on $1. Set that again, or ask Quorate for a new script."
   on "$1" host_fits && return
   (($? != 255)) || echo "If $1 is gone for good, add 'lost $1' to a recovery or a restore, or replace it with another host."
   return 1
@@ -33,10 +39,10 @@ change() {
   esac || return
   [[ $2 != @(lock|restore) ]] || echo "Not checked: what you did on $1 $place." >>"$progress.unchecked"
 }
-# A directory without data may be the wrong one, and the member would then start with data that nobody has compared.
+# With a wrong directory, the member would start with data that nobody has compared.
 know_data() {
-  on "$@" && return
-  (($? == 75)) && confirm "On $1, DATA has no data of etcd. Make sure that it is the data-dir in etcd's settings there."
+  on "$1" host_owns_data && return
+  (($? == 75)) && confirm "On $1, etcd's settings do not show that DATA is its data directory. Make sure that it is."
 }
 # A database lists a new member only when it has all that the cluster had at the join.
 joined() { local id; id=$(id_at "$2" "$3") && on "$1" host_run "grep -qaF $id \"\$DATA\"/member/snap/db"; }
@@ -64,12 +70,18 @@ host_has_usual_settings() {
   fail "An earlier script has left temporary settings on $HOSTNAME, which may remove all other members at a start. Finish that script, or stop etcd there and run: $undo"
 }
 host_has_log() { [ -d "$DATA/member/wal" ] || fail "$HOSTNAME has no $DATA/member/wal. Either DATA is wrong, or the data is gone, or etcd runs with --wal-dir."; }
-host_hides_no_data() {
-  [ ! -e "$DATA/member" ] || return 0
-  ! compgen -G "$DATA/*/member" || fail 'DATA must be the directory that has member in it.'
-  [[ $kind == @(kubeadm|docker) ]] || host_change names_data
+host_hides_no_data() { [ -e "$DATA/member" ] || ! compgen -G "$DATA/*/member" || fail 'DATA must be the directory that has member in it.'; }
+host_is_new() { host_hides_no_data; [ ! -e "$DATA/member" ] || fail "A new member starts without data. Find out whose $DATA/member on $HOSTNAME is, and move it away."; }
+# Where no setting can be read, a directory with data counts as the right one.
+host_owns_data() {
+  local named; named=$(host_change data_dir) || true
+  [[ $named -ef $DATA || -z $named && -e $DATA/member ]] || return 75
 }
-host_is_new() { [ ! -e "$DATA/member" ] || fail "A new member starts without data. Find out whose $DATA/member on $HOSTNAME is, and move it away."; host_hides_no_data; }
+# Prints the last data-dir of the settings in its input, unless a configuration file replaces them.
+host_find_data_dir() {
+  local text; text=$(cat)
+  [[ $text =~ config-file|CONFIG_FILE ]] || grep -ioE 'data.dir[= "'\'']+/[^ "'\'']*' <<<"$text" | sed -n '$ s|^[^/]*||p'
+}
 host_is_stopped() { [ ! -e "$DATA/member/snap/db" ] || flock -n "$DATA/member/snap/db" true || fail "An etcd still uses $DATA."; }
 host_revision() {
   [ -e "$DATA/member" ] || { echo 0; return; }
@@ -114,10 +126,7 @@ host_etcdutl() {
 unit_fits() { [ "$(systemctl show -p LoadState --value "$SERVICE")" = loaded ] || fail "$HOSTNAME has no unit $SERVICE, or it is masked."; }
 unit_text() { systemctl cat "$SERVICE" | grep -v '^\s*[#;]' | sed -e :a -e '/\\$/ { N; s/\\\n/ /; ba }'; }
 unit_files() { systemctl show -p EnvironmentFiles --value "$SERVICE" | cut -d' ' -f1 | xargs -r grep -hsv '^\s*#' || true; }
-unit_names_data() {
-  local text; text=$(unit_text; unit_files)
-  [[ ! $text =~ config-file|CONFIG_FILE && $(grep -ioE 'data.dir[= "'\'']+/[^ "'\'']*' <<<"$text" | tail -n 1) =~ [=\ \"\']"$DATA"/?$ ]] || return 75
-}
+unit_data_dir() { { unit_text; unit_files; } | host_find_data_dir; }
 unit_drop_in() { echo "/run/systemd/system/$SERVICE.d/zz-manual-repair"; }
 # etcd refuses a flag together with its variable, and ignores both if it has a configuration file.
 unit_override() {
@@ -134,6 +143,7 @@ unit_override() {
 }
 unit_leftover() { [ -e "$(unit_drop_in).env" ] && echo "rm -f $(unit_drop_in).* && systemctl daemon-reload"; }
 kubeadm_fits() { grep -qE "path: $DATA(,|$)" "$(kubeadm_manifest)" || fail "No static pod of $HOSTNAME has its data in $DATA."; }
+kubeadm_data_dir() { grep -v '^ *#' "$(kubeadm_manifest)" | host_find_data_dir; }
 kubeadm_override() {
   local setting
   host_restore || true
@@ -147,6 +157,11 @@ docker_fits() {
   [ "$(docker_get '{{.HostConfig.AutoRemove}}')" = false ] || fail "$HOSTNAME has no container $SERVICE that outlives its stop."
   docker_get '{{range .Mounts}}{{println .Source}}{{end}}' | awk -v data="$DATA/" '$0 && index(data, $0 "/") == 1 { n++ } END { exit !n }' ||
     fail "The container $SERVICE does not mount $DATA."
+}
+docker_data_dir() {
+  docker_get '{{range .Mounts}}{{println .Destination .Source}}{{end}}' |
+    awk -v inside="$(docker_get '{{join .Config.Env " "}} {{join .Args " "}}' | host_find_data_dir)/" \
+      'NF && index(inside, $1 "/") == 1 && length($1) > n { n = length($1); path = $2 substr(inside, n + 1) } END { print path }'
 }
 docker_stop() { "$RUNS_AS" stop "$SERVICE"; ! docker_has_copy || "$RUNS_AS" stop "$SERVICE-once"; }
 docker_start() { if docker_has_copy; then "$RUNS_AS" start "$SERVICE-once"; else "$RUNS_AS" start "$SERVICE"; fi; }

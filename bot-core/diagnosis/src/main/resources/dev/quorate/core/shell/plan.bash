@@ -7,11 +7,12 @@ begin() {
   [ "$finished" != all ] || { place=''; echo 'This script has finished before, so it did nothing now. For a new one, ask Quorate again.'; exit; }
 }
 finish() { echo all >"$progress"; place=''; echo "$1"; cat "$progress.unchecked" 2>/dev/null || true; }
-step() { place="in step $1" limit=$2 title="== $1 $3"; }
+# What comes before the first step counts only as a whole, because the person may correct what it has tried.
+step() { place="in step $1" limit=$2 title="== $1 $3"; ((count <= finished)) || echo "$count" >"$progress"; }
 run() {
   ((++count > finished)) || return 0
   [ -z "$title" ] || echo "$title"
-  title=''; "$@" && echo "$count" >"$progress"
+  title=''; "$@" && { [[ $place == before* ]] || echo "$count" >"$progress"; }
 }
 # A condition for the next command. It is tried again if a later paste continues there.
 check() { ((count < finished)) || "$@"; }
@@ -31,13 +32,13 @@ lacks() { local said; said=$("${@:2}" 2>&1) && ! grep -E -e "$1" <<<"$said" || {
 ask() { answer=''; printf %s "$1"; until [ -n "$answer" ]; do IFS= read -rt 600 "${@:2}" answer <&4 || return; done; }
 confirm() { ask "$1 Type yes to go on: " && [ "$answer" = yes ]; }
 log_in() { [ -n "$login" ] || { ask "Password of the etcd user $1: " -s && echo && login=$1:$answer; }; }
-# Takes what a serving member says, and the members. Only a quorum refuses a password. A call also fails if the
+# Takes what a serving member says, and the members. Only a quorum refuses a login. A call also fails if the
 # certificates are wrong, which etcdctl does not always tell from a member that is down.
 has_no_quorum() {
   local flag said first=''
   for flag in "${@:2}"; do
     said=$(call "$flag" --command-timeout=2s endpoint health 2>&1) || true
-    [[ ! $said =~ $1|etcdserver:\ authentication\ failed ]] || fail 'The cluster serves again, so this script does not fit it.' || return
+    [[ ! $said =~ $1|etcdserver:\ (authentication\ failed|user\ name\ is\ empty) ]] || fail 'The cluster serves again, so this script does not fit it.' || return
     : "${first:=$said}"
   done
   ! grep -E 'tls: |x509: ' <<<"$first" || fail 'The certificates do not fit, so the script could not finish.' || return
