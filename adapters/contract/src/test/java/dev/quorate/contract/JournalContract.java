@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.ClusterName;
 import dev.quorate.core.cluster.members.Quorum;
 import dev.quorate.core.cluster.members.Url;
-import dev.quorate.core.json.CoreTypeIntrospector;
 import dev.quorate.core.json.StoredJson;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Target;
@@ -284,7 +283,7 @@ public abstract class JournalContract {
 
         /// Returns the events that can follow a proposal, each often enough for its parts to take every shape.
         public List<RunEvent> followers() {
-            return Stream.generate(() -> CoreTypeIntrospector.listRecordTypes(RunEvent.class))
+            return Stream.generate(() -> Arrays.stream(RunEvent.class.getPermittedSubclasses()))
                     .limit(20)
                     .flatMap(events -> events)
                     .filter(event -> event != RunEvent.Proposed.class)

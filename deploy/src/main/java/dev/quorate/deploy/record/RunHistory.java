@@ -133,7 +133,17 @@ public final class RunHistory {
             case RunEvent.Proposed _ -> "plan";
             case RunEvent.Voted _, RunEvent.VoteRefused _, RunEvent.VoteLapsed _ -> "vote";
             case RunEvent.Heard _, RunEvent.Spilled _ -> "journal";
-            case RunEvent.OfAttempt _, RunEvent.Diagnosed _ -> "step";
+            case RunEvent.Intended _,
+                    RunEvent.Acted _,
+                    RunEvent.Advanced _,
+                    RunEvent.Deferred _,
+                    RunEvent.Unknown _,
+                    RunEvent.NotDone _,
+                    RunEvent.Repeated _,
+                    RunEvent.Rebooted _,
+                    RunEvent.Diagnosed _,
+                    RunEvent.Verified _,
+                    RunEvent.Failed _ -> "step";
             case RunEvent.Permitted _,
                     RunEvent.NeedsPerson _,
                     RunEvent.StopAsked _,
@@ -152,7 +162,16 @@ public final class RunHistory {
     /// The step that an event is about.
     private static Optional<Mark> findStep(RunEvent event) {
         return switch (event) {
-            case RunEvent.OfAttempt attempt -> Optional.of(attempt.mark());
+            case RunEvent.Intended(var mark) -> Optional.of(mark);
+            case RunEvent.Acted(var mark, _) -> Optional.of(mark);
+            case RunEvent.Deferred(var mark, _, _) -> Optional.of(mark);
+            case RunEvent.Unknown(var mark, _) -> Optional.of(mark);
+            case RunEvent.NotDone(var mark, _) -> Optional.of(mark);
+            case RunEvent.Verified verified -> Optional.of(verified.mark());
+            case RunEvent.Failed(var mark, _, _) -> Optional.of(mark);
+            case RunEvent.Advanced(var mark, _) -> Optional.of(mark);
+            case RunEvent.Repeated(var mark, _) -> Optional.of(mark);
+            case RunEvent.Rebooted(var mark, _, _) -> Optional.of(mark);
             case RunEvent.Diagnosed _ -> Optional.empty();
             case RunEvent.Heard(var mark, _, _) -> Optional.of(mark);
             case RunEvent.Spilled(var last, _) -> Optional.of(last.mark());

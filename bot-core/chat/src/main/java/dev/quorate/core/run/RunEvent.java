@@ -17,11 +17,6 @@ import java.util.Optional;
 
 /// An event of one request and its run. These events, in order, are the state; nothing else is kept.
 public sealed interface RunEvent {
-    /// What happens to an attempt at a step, from its intent to its result.
-    sealed interface OfAttempt extends RunEvent {
-        Mark mark();
-    }
-
     /// A plan was posted and waits for votes. `place` is where it was asked for. `mirrors` show it too, at most
     /// one in each other chat. They are fixed here, so that no restart or change of the configuration moves a
     /// run to another room.
@@ -48,10 +43,10 @@ public sealed interface RunEvent {
     }
 
     /// Written and synced before the action.
-    record Intended(Mark mark) implements OfAttempt {}
+    record Intended(Mark mark) implements RunEvent {}
 
     /// The action reported success. `notes` are its messages, for people.
-    record Acted(Mark mark, List<String> notes) implements OfAttempt {
+    record Acted(Mark mark, List<String> notes) implements RunEvent {
         public Acted {
             notes = List.copyOf(notes);
         }
@@ -65,16 +60,16 @@ public sealed interface RunEvent {
     }
 
     /// The progress of a long step. `how` is a clause.
-    record Advanced(Mark mark, String how) implements OfAttempt {}
+    record Advanced(Mark mark, String how) implements RunEvent {}
 
     /// A definite "not now": nothing was changed, it is tried again after `pause`.
-    record Deferred(Mark mark, String why, Duration pause) implements OfAttempt {}
+    record Deferred(Mark mark, String why, Duration pause) implements RunEvent {}
 
     /// The action's outcome is unknown; the engine keeps observing until it is known.
-    record Unknown(Mark mark, String why) implements OfAttempt {}
+    record Unknown(Mark mark, String why) implements RunEvent {}
 
     /// An observation showed that the intended action has not happened and will not. The step may be started again.
-    record NotDone(Mark mark, String proof) implements OfAttempt {}
+    record NotDone(Mark mark, String proof) implements RunEvent {}
 
     /// The step is verified. `seen` is the state that the next step starts from; `already` when nothing had to
     /// be done. `checks` is empty if they were not recorded.
@@ -86,7 +81,7 @@ public sealed interface RunEvent {
             Quorum quorum,
             boolean already,
             Optional<Checks> checks)
-            implements OfAttempt {}
+            implements RunEvent {}
 
     /// What was proven at the end of a step.
     ///
@@ -97,15 +92,15 @@ public sealed interface RunEvent {
 
     /// A definite refusal, or a check that did not hold in time. `acted` tells whether the action had reported
     /// success.
-    record Failed(Mark mark, String why, boolean acted) implements OfAttempt {}
+    record Failed(Mark mark, String why, boolean acted) implements RunEvent {}
 
     /// A reboot or an election took away what the earlier `step` had done, so that runs again. Written and synced
     /// before the action.
     /// The run stays at `mark`.
-    record Repeated(Mark mark, int step) implements OfAttempt {}
+    record Repeated(Mark mark, int step) implements RunEvent {}
 
     /// The host has rebooted, and is again as the steps before `mark` left it. `boot` is its new boot id.
-    record Rebooted(Mark mark, Address host, String boot) implements OfAttempt {}
+    record Rebooted(Mark mark, Address host, String boot) implements RunEvent {}
 
     /// The run cannot go on without a person. `choices` are what they may type.
     record NeedsPerson(String why, List<String> choices) implements RunEvent {

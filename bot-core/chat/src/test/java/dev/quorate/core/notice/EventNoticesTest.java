@@ -3,7 +3,6 @@ package dev.quorate.core.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.json.CoreTypeIntrospector;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -94,7 +93,7 @@ class EventNoticesTest {
         var walked = walks().flatMap(walk -> SampleRuns.entries(walk).stream())
                 .map(entry -> entry.event().getClass().getSimpleName())
                 .collect(Collectors.toSet());
-        assertThat(CoreTypeIntrospector.listRecordTypes(RunEvent.class))
+        assertThat(RunEvent.class.getPermittedSubclasses())
                 .extracting(Class::getSimpleName)
                 .allMatch(walked::contains);
     }
