@@ -28,8 +28,13 @@ final class AnsiSequencesTest {
     }
 
     @Test
-    void a_control_string_ends_at_the_next_opener() {
-        assertThat(AnsiSequences.removeFrom("\u009dkept\u009dhidden\u0007")).isEqualTo("\u009dkept");
+    void a_control_string_with_another_opener_in_it_does_not_split_a_secret() {
+        assertThat(AnsiSequences.removeFrom("s3c\u001b]a\u009db\u0007ret")).isEqualTo("s3cret");
+    }
+
+    @Test
+    void a_sequence_after_an_unterminated_one_is_removed() {
+        assertThat(AnsiSequences.removeFrom("\u009d$1s3c\u009b0mr\u001b[0met")).isEqualTo("\u009d$1s3cret");
     }
 
     @Test
