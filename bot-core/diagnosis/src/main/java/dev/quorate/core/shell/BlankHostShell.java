@@ -12,7 +12,6 @@ import dev.quorate.core.cluster.hosts.StartLock;
 import dev.quorate.core.cluster.hosts.UnitCommands;
 import dev.quorate.core.cluster.members.Address;
 import dev.quorate.core.cluster.members.Url;
-import dev.quorate.core.cluster.versions.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -140,7 +139,8 @@ public final class BlankHostShell implements MemberShell {
                                 + " After force-new-cluster, each start with them removes all other members."));
                 var flags = listOverrides(step, at);
                 script.run(command(change(at, "override"), flags));
-                if (List.of(flags).contains(NO_QUOTA) && !hasBootstrapDefrag()) {
+                if (List.of(flags).contains(NO_QUOTA)
+                        && Stream.of(flags).noneMatch(flag -> flag.contains("defrag-threshold"))) {
                     oversized.add(at);
                 }
             }
@@ -167,10 +167,6 @@ public final class BlankHostShell implements MemberShell {
             }
         }
         return Outcome.ADDED;
-    }
-
-    private boolean hasBootstrapDefrag() {
-        return Version.parse(plan.versions()).stream().allMatch(version -> version.isAtLeast(3, 5, 0));
     }
 
     /// The blanks are tried at each paste, because the person may have changed them.
