@@ -1,9 +1,9 @@
 package dev.quorate.deploy.serve;
 
-import com.google.common.util.concurrent.MoreExecutors;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Deadline;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.deploy.config.Configuration;
@@ -85,7 +85,7 @@ final class SnapshotThread implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        if (!MoreExecutors.shutdownAndAwaitTermination(threads, STOP_TIMEOUT)) {
+        if (!Deadline.afterExactly(STOP_TIMEOUT).awaitTermination(threads)) {
             LOG.warn("shutting down while a snapshot is still in progress");
         }
     }
